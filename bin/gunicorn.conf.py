@@ -30,7 +30,7 @@ def post_fork(server: object, worker: Worker) -> None:
     """Each process has its own temporary folder, since each may be killed by itself."""
     from nerima_core.common import temp_files
 
-    temp_files.adopt()
+    temp_files.use_process_folder()
 
 
 def child_exit(server: object, worker: Worker) -> None:

@@ -12,8 +12,8 @@ from django.utils.text import Truncator
 
 from councils.agenda import cancelled_proposals
 from councils.agenda.activities import ActivityReport
-from councils.agenda.cancelled_proposals import CallOff
-from councils.agenda.matters import OFFERED, Matter, open_items, register
+from councils.agenda.cancelled_proposals import Cancellation
+from councils.agenda.matters import SUGGESTED_FOR, Matter, open_items, register
 from councils.agenda.presenters import build_presenters
 from councils.letters.queries import closed_items
 from councils.models import AgendaItem, Presenter, Result
@@ -32,7 +32,7 @@ class CalledOffProposal(Matter):
     page = "proposal_list"
     is_paper_ready = False  # the reason was written for the office, so the secretariat reads it first
 
-    def __init__(self, row: Proposal, events: Sequence[CallOff] = ()) -> None:
+    def __init__(self, row: Proposal, events: Sequence[Cancellation] = ()) -> None:
         super().__init__(row)
         self.events = sorted(events, key=lambda event: event.at)
 
@@ -57,8 +57,8 @@ class CalledOffProposal(Matter):
             return []
         listed_at = cls._listed_at(only_settled=also_listed)
         found: list[Matter] = []
-        for key, events in sorted(cancelled_proposals.call_offs_of(list(proposals)).items()):
-            untold = [event for event in events if event.day >= day - OFFERED]
+        for key, events in sorted(cancelled_proposals.cancellations_by_proposal(list(proposals)).items()):
+            untold = [event for event in events if event.day >= day - SUGGESTED_FOR]
             if key in listed_at:
                 untold = [event for event in untold if event.at > listed_at[key]]
             if untold:

@@ -22,7 +22,7 @@ class CouncilsConfig(AppConfig):
         from councils.letters.sheets import register_letters
         from councils.letters.uploads import published_opinion_uploads
         from councils.meetings import search_meetings
-        from councils.meetings.deadlines import awaited_meeting, review_deadline
+        from councils.meetings.deadlines import expected_meeting_html, review_deadline
         from councils.meetings.paper_kinds import Convocations, PublishedMinutes
         from councils.meetings.schedule import planned_meetings
         from councils.meetings.services.proposal_sync import connect_signals
@@ -68,7 +68,7 @@ class CouncilsConfig(AppConfig):
         documents.register(search_meetings.DOCUMENTS)
         search_minutes.register_documents()
         register_members()
-        mentions.MENTIONS.append(awaited_meeting)
+        mentions.MENTIONS.append(expected_meeting_html)
         register_mentions()
         register_part(load_council)
         ASKED_MEETINGS.append(is_asked_under_the_act)

@@ -92,7 +92,7 @@ def _refusal_of_meeting(pk: int) -> str:
     return ""
 
 
-def _seats_of_import(pk: int) -> list[Model]:
+def _imported_appointments(pk: int) -> list[Model]:
     """Return the appointments that the import of this meeting created and that no other meeting's attendance uses.
 
     They are recognised by having been created between the meeting and its minutes.
@@ -139,6 +139,6 @@ IMPORTED_MEETING = StrikeOut(
         Relation(models.FollowUp, "meeting", Q(status=models.FollowUpStatus.DROPPED)),
     ],
     owners=[Relation(models.AgendaItem, "consultation"), Relation(models.Appointment, "member")],
-    loose=lambda pk: [*_papers_of_meeting(pk), *_seats_of_import(pk)],
+    loose=lambda pk: [*_papers_of_meeting(pk), *_imported_appointments(pk)],
     refusal=_refusal_of_meeting,
 )

@@ -29,7 +29,7 @@ from nerima_core.web.columns import Column
 _REQUESTS = DisclosureRequest.objects.all()
 
 
-def _of_its_years(row: CountingPolicy | DayBand) -> Q:
+def _in_affected_years(row: CountingPolicy | DayBand) -> Q:
     """Return a filter for the requests of the fiscal years on whose first day this master row is in force."""
     years = Q(pk__isnull=False)
     if row.valid_from:
@@ -134,7 +134,7 @@ register(
         Group.DISCLOSURES,
         "請求の件数を集計する単位です。",
         ["counted_by"],
-        effects=on_cases(_REQUESTS, _of_its_years),
+        effects=on_cases(_REQUESTS, _in_affected_years),
         series=(),
     ),
     Master(
@@ -143,6 +143,6 @@ register(
         Group.DISCLOSURES,
         "決定までの日数を集計する区分です。",
         ["label", "kind", "up_to"],
-        effects=on_cases(_REQUESTS, _of_its_years),
+        effects=on_cases(_REQUESTS, _in_affected_years),
     ),
 )

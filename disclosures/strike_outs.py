@@ -17,7 +17,7 @@ _DISPATCHES = Dispatch.objects.filter(kind=models.Letter.PAPER_KIND)
 _NEVER_SENT = _DISPATCHES.filter(status=Status.CANCELLED, sent_on=None, returns=[]).values("row")
 # Rows of these models are struck out with the request only if they meet the condition. Any other row records an action
 # towards an outside party, and blocks the strike-out.
-_NOT_LEFT: dict[type[Model], Q] = {
+_REMOVABLE_IF: dict[type[Model], Q] = {
     **dict.fromkeys((models.Execution, models.Appeal, models.RecipientNotice), Q(is_removed=True)),
     **dict.fromkeys((models.RequestCorrection, models.ThirdParty), Q(is_removed=True) | Q(is_notice_unsent=True)),
     **dict.fromkeys((models.Application, models.Payment), Q(is_removed=True)),
@@ -27,7 +27,7 @@ _NOT_LEFT: dict[type[Model], Q] = {
 _WAY_OUT = "相手方に行った手続がある請求は残します。その登録も誤りのときは、先にその登録や発出を取り消してください。"
 
 
-def _refusal(pk: int) -> str:
+def _strike_out_blocker(pk: int) -> str:
     first_term = Q(extended_on=None, mass_notified_on=None) | Q(is_notice_unsent=True, earlier_extensions=[])
     if models.DisclosureRequest.objects.filter(first_term, pk=pk, fee_paid_on=None):
         return ""
@@ -39,12 +39,14 @@ REQUEST = StrikeOut(
     models.DisclosureRequest,
     _WAY_OUT,
     parts=[
-        Relation(model, "case", _NOT_LEFT.get(model)) for model in apps.get_models() if issubclass(model, AboutRequest)
+        Relation(model, "case", _REMOVABLE_IF.get(model))
+        for model in apps.get_models()
+        if issubclass(model, AboutRequest)
     ],
     owners=[Relation(models.DisclosureRequest, "requester")],
     loose=lambda pk: [
         *_DISPATCHES.filter(case=pk),
         *KeptPaper.objects.filter(key__in=models.DisclosureRequest.objects.filter(pk=pk).values("key")),
     ],
-    refusal=_refusal,
+    refusal=_strike_out_blocker,
 )

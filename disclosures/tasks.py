@@ -16,13 +16,13 @@ from disclosures.cases.narrowing import KEPT_ENOUGH
 from disclosures.cases.open_points import DONE, EXECUTE, REFUND, WAITS, awaits_execution, with_waits
 from disclosures.cases.steps import steps_after_notice, steps_of
 from disclosures.cases.steps.codes import StepCode
-from disclosures.cases.steps.pending_events import RequestWait, present_wait
-from disclosures.deadlines.notice_dates import deadline_runs, left_on
+from disclosures.cases.steps.pending_events import RequestWait, current_wait
+from disclosures.deadlines.notice_dates import date_if_sent, deadline_runs
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.deadlines.renewals import renewals_of
 from disclosures.deadlines.services.deadlines import policy_of, prefetch_policies
 from disclosures.deadlines.terms import STATUTORY_MAXIMUM
-from disclosures.execution.handover_plans import Plan
+from disclosures.execution.handover_plans import HandoverPlan
 from disclosures.execution.tasks import RemediesToRecord
 from disclosures.models import (
     Appeal,
@@ -38,7 +38,7 @@ from disclosures.models import (
     RequestCorrection,
     RequestStatus,
 )
-from disclosures.redaction.copy_status import Draft
+from disclosures.redaction.copy_status import RedactionState
 from disclosures.redaction.tasks import ExposuresToSettle
 from nerima_core.common import fiscal_year
 from nerima_core.common.countdown import Countdown
@@ -88,7 +88,7 @@ def _paper_button(case: DisclosureRequest, step: str | None = None) -> dict[str,
     The letter is the one whose form has the URL `step`, or the decision notice without `step`. Sharing the key makes
     the home page list the action once.
     """
-    for one in prefetches.every(case, "letters"):
+    for one in prefetches.all_rows(case, "letters"):
         if one.stage == Approval.APPROVED:
             form = reverse("issue_letter", args=[case.pk, one.pk])
         else:
@@ -103,11 +103,11 @@ def _paper_button(case: DisclosureRequest, step: str | None = None) -> dict[str,
 def _approvals(case: DisclosureRequest) -> list[str]:
     """Return the task keys of pending approvals for the letters that must be sent by the decision deadline."""
     in_time = (LetterKind.DECISION, LetterKind.EXTENSION, LetterKind.MASS)
-    letters = [letter for letter in prefetches.every(case, "letters") if letter.kind in in_time]
+    letters = [letter for letter in prefetches.all_rows(case, "letters") if letter.kind in in_time]
     return [approval_key(letter.dispatch_key) for letter in letters if letter.stage == Approval.REQUESTED]
 
 
-def _as_wait(task: Task, wait: RequestWait, today: date) -> Task:
+def _as_pending_task(task: Task, wait: RequestWait, today: date) -> Task:
     """Return the task reworded to show the pending event `wait`.
 
     It needs action once the event is due, or in the last week before the legal deadline, which usually keeps running.
@@ -125,7 +125,7 @@ def _as_wait(task: Task, wait: RequestWait, today: date) -> Task:
     )
 
 
-def _last_event(case: DisclosureRequest) -> date | None:
+def _last_event_date(case: DisclosureRequest) -> date | None:
     """Return the latest date of the request's decisions, applications, payments, executions and rulings, or None.
 
     Each step after the decision is outstanding from the event before it.
@@ -134,7 +134,7 @@ def _last_event(case: DisclosureRequest) -> date | None:
         *(
             getattr(row, field)
             for relation, fields in _EVENTS.items()
-            for row in prefetches.standing(case, relation)
+            for row in prefetches.active_rows(case, relation)
             for field in fields
         )
     )
@@ -142,8 +142,8 @@ def _last_event(case: DisclosureRequest) -> date | None:
 
 def _new_answers(case: DisclosureRequest) -> list[str]:
     """Return the names of the departments that have answered since the last decision."""
-    decided_on = latest(*(outcome.decided_on for outcome in prefetches.standing(case, "outcomes"))) or date.min
-    referrals = prefetches.standing(case, "referrals")
+    decided_on = latest(*(outcome.decided_on for outcome in prefetches.active_rows(case, "outcomes"))) or date.min
+    referrals = prefetches.active_rows(case, "referrals")
     names = (row.department.name for row in referrals if row.answered_on and row.answered_on > decided_on)
     return list(dict.fromkeys(names))
 
@@ -178,7 +178,7 @@ class RequestsToDecide(OnOfficeDays):
     def tasks(self, items: list[Any]) -> list[Task]:
         prefetches.prefetch(items)
         partly_decided = [
-            case for case in items if case.status == RequestStatus.OPEN and prefetches.standing(case, "outcomes")
+            case for case in items if case.status == RequestStatus.OPEN and prefetches.active_rows(case, "outcomes")
         ]
         prefetches.prefetch(partly_decided, "applications", "payments")
         may = {action for action in DISCLOSURES if rules.may_in_state(self.user, action, RequestStatus.OPEN)}
@@ -189,10 +189,10 @@ class RequestsToDecide(OnOfficeDays):
         if case.status != RequestStatus.OPEN:  # the later steps would need extra queries
             return self.line(case, verb=verb_of(StepCode.NOTICE), detail=term, **_paper_button(case))
         steps = steps_of(case, may, self.day, compares=False)
-        if wait := present_wait(steps):
+        if wait := current_wait(steps):
             waits = [step.wait for step in steps if step.is_open and not step.optional]
             overdue = (other for other in waits if isinstance(other, RequestWait) and other.is_due(self.day))
-            return _as_wait(self.line(case, detail=term), next(overdue, wait), self.day)
+            return _as_pending_task(self.line(case, detail=term), next(overdue, wait), self.day)
         step = current_step(steps) or blocking_step(steps) or steps[-1]
         form = {"button": step.button.label} | _paper_button(case, step.button.url) if step.button else {}
         later = dropwhile(lambda other: other.code != StepCode.DECIDED, steps)
@@ -201,9 +201,9 @@ class RequestsToDecide(OnOfficeDays):
         task = self.line(case, verb=verb_of(step.code, step.name), detail=f"{step.note}　{term}".strip(), **form)
         if step.button and (answered := _new_answers(case)):
             task = replace(task, detail=f"{'、'.join(answered)}が回答　{task.detail}".strip(), is_handed_over=True)
-        if case.due_on is None and any(map(renewals_of, prefetches.standing(case, "corrections"))):
+        if case.due_on is None and any(map(renewals_of, prefetches.active_rows(case, "corrections"))):
             # The date on which a correction was requested again is stored only in a note.
-            return replace(task, since=latest(*(note.happened_on for note in prefetches.standing(case, "notes"))))
+            return replace(task, since=latest(*(note.happened_on for note in prefetches.active_rows(case, "notes"))))
         return task
 
     def calendar_items(self) -> list[Any]:
@@ -212,10 +212,10 @@ class RequestsToDecide(OnOfficeDays):
         return cases
 
     def dates(self, row: Any) -> Iterator[Due]:
-        asked = sorted({one.department.full_name for one in prefetches.standing(row, "referrals")})
+        asked = sorted({one.department.full_name for one in prefetches.active_rows(row, "referrals")})
         title = f"{row}（{STATUTORY_MAXIMUM}）" if row.is_statutory_maximum else str(row)
         yield from self.entry(row, title=title, outside_title=title, departments=asked)
-        if left_on(row, "mass_notified_on") and row.due_on and row.rest_by != row.due_on:
+        if date_if_sent(row, "mass_notified_on") and row.due_on and row.rest_by != row.due_on:
             rest = f"{row}（残りの部分）"
             yield from self.entry(row, day=row.rest_by, title=rest, outside_title=rest, departments=asked, part="rest")
 
@@ -301,10 +301,10 @@ class RequestsToFinish(OnOfficeDays):
         return [self._task(case, steps_after_notice(case, may, self.day) if case in notified else []) for case in items]
 
     def _task(self, row: Any, steps: list[Step]) -> Task:
-        since = _last_event(row) if steps else row.last_ruled_on
+        since = _last_event_date(row) if steps else row.last_ruled_on
         step = current_step(steps) or blocking_step(steps)
         if step and isinstance(step.wait, RequestWait):
-            return _as_wait(self.line(row, since=since, detail=step.note), step.wait, self.day)
+            return _as_pending_task(self.line(row, since=since, detail=step.note), step.wait, self.day)
         if step and step.code == StepCode.COPY_CHECK:  # approvers get their task from CopiesToCheck
             task = self.line(row, verb=verb_of(step.code), since=since, detail="写しの承認を待っています。")
             return replace(task, is_awaited=since is not None and (self.day - since).days <= WEEK)
@@ -316,7 +316,7 @@ class RequestsToFinish(OnOfficeDays):
             return task
         for lapsed in steps:
             if lapsed.is_open and isinstance(lapsed.wait, RequestWait):
-                return _as_wait(self.line(row, since=since), lapsed.wait, self.day)
+                return _as_pending_task(self.line(row, since=since), lapsed.wait, self.day)
         code = DONE if row.waits_for == EXECUTE else row.waits_for  # only the documents show what remains
         return self.line(row, verb=verb_of(code, WAITS[code]), since=since)
 
@@ -325,7 +325,7 @@ class RequestsToFinish(OnOfficeDays):
 
         Each decision notice states how many days sending takes, and the shortest period applies.
         """
-        plans = [Plan(outcome, self.day) for outcome in prefetches.standing(case, "outcomes")]
+        plans = [HandoverPlan(outcome, self.day) for outcome in prefetches.active_rows(case, "outcomes")]
         days = [plan.preparation_days for plan in plans if plan.preparation_days is not None]
         return self.office_days.open_day(since + timedelta(days=min(days))) if since and days else None
 
@@ -366,7 +366,7 @@ class CopiesToCheck(TaskSource):
 
     def read(self, rows: QuerySet) -> list[Document]:
         """Return the documents whose copy the user may approve, which excludes void copies and the user's own."""
-        return [row for row in super().read(rows) if Draft(row).may_approve(self.user)]
+        return [row for row in super().read(rows) if RedactionState(row).may_approve(self.user)]
 
     def task(self, row: Document) -> Task:
         return Task(f"{row}の写し", reverse("view_copy", args=[row.pk]), state=("submitted", "確認待ち"))

@@ -10,13 +10,13 @@ from typing import Any
 from django.db import DEFAULT_DB_ALIAS, transaction
 from django.db.models import F, Q
 
-from disclosures.appeals.rules import only_counted
-from disclosures.appeals.services.parties import list_parties
+from disclosures.appeals.rules import kept_for_statistics
+from disclosures.appeals.services.parties import sync_parties
 from disclosures.cases.open_points import refusals
 from disclosures.cases.services.closing import owed_after_ruling, resume_for_appeal
 from disclosures.kinds import ACT_BEGINS
 from disclosures.letters.drafting import FAMILY
-from disclosures.letters.layout_blanks import unnamed_fault, with_names
+from disclosures.letters.layout_blanks import unnamed_blank_error, with_names
 from disclosures.models import Appeal, DisclosureRequest, Ground, Mark, MarkState, Phrase, ProofKind, TermPolicy
 from disclosures.redaction.services.exposures import record_exposures
 from nerima_core.common import schema_version
@@ -115,7 +115,7 @@ def layout_warnings() -> Iterator[str]:
     """
     for layout in SheetLayout.objects.filter(code__startswith=FAMILY):
         for path, text in layout_parts.texts_of(layout.as_mapping()).items():
-            if fault := unnamed_fault(path, text):
+            if fault := unnamed_blank_error(path, text):
                 yield f"警告：様式「{layout.name}」（{layout.period}）の開示の実施：{fault}"
 
 
@@ -155,9 +155,9 @@ def update_reference_data() -> None:
                 row.store_as(SYSTEM, action=ACTION, reason=REASON)
     running = Appeal.objects.standing().filter(ruled_on=None, parties=None, case__received_on__gte=ACT_BEGINS)
     for appeal in running.select_related("case__key"):
-        list_parties(appeal, SYSTEM, "file_appeal")
+        sync_parties(appeal, SYSTEM, "file_appeal")
     later = Appeal.objects.standing().filter(Q(ruled_on=None) | Q(ruled_on__gte=F("case__closed_on")))
-    later = later.exclude(only_counted())
+    later = later.exclude(kept_for_statistics())
     for case in DisclosureRequest.objects.filter(pk__in=later.values("case"), closed_on__isnull=False, erased_on=None):
         if refusals(case) or owed_after_ruling(case):  # earlier releases left it closed during its appeal
             resume_for_appeal(case, SYSTEM)

@@ -24,7 +24,7 @@ class PublicationPolicyForm(forms.ModelForm):
 
     at_once_heads = forms.MultipleChoiceField(
         label="直ちに公表する号",
-        choices=[(head.code, f"{head.article}　{head.words}") for head in breach_rules.HEADS],
+        choices=[(head.code, f"{head.article}　{head.words}") for head in breach_rules.REPORT_CRITERIA],
         widget=forms.CheckboxSelectMultiple,
         required=False,
     )

@@ -23,7 +23,7 @@ def register_incidents() -> None:
             finished=_finished,
             holdings=(Holding(Telling, "letter", "incident"), Holding(Statement, "file", "incident")),
             erase=notice_keys.erase,
-            erased_files=notice_keys.sealed_files,
+            erased_files=notice_keys.encrypted_files,
             remains=notice_keys.remains,
         )
     )

@@ -75,7 +75,7 @@ def is_after(day: PartialDate, today: date) -> bool:
     return last.start is not None and last.start > today
 
 
-def holds(outer: PartialDate, inner: PartialDate) -> bool:
+def contains_date(outer: PartialDate, inner: PartialDate) -> bool:
     """Return whether the date `inner` equals `outer` or falls within it, like a day within a month."""
     if outer.start is None or outer.end is None or inner.start is None or inner.end is None:
         return outer.is_blank and is_unknown(outer) and is_unknown(inner)
@@ -84,7 +84,7 @@ def holds(outer: PartialDate, inner: PartialDate) -> bool:
 
 def overlap(one: PartialDate, other: PartialDate) -> bool:
     """Return whether either date fully contains the other."""
-    return holds(one, other) or holds(other, one)
+    return contains_date(one, other) or contains_date(other, one)
 
 
 def year_of(day: PartialDate) -> int | None:
@@ -106,11 +106,11 @@ def display(day: PartialDate) -> str:
     return "～".join(end.display() for end in ends_of(day) or [day])
 
 
-def told(day: PartialDate) -> str:
+def display_approximate(day: PartialDate) -> str:
     """Format the date of occurrence like `display`, keeping the "around" (ごろ) of an approximate date or range end."""
     return display(day) if is_unknown(day) else "～".join(end.told() for end in ends_of(day) or [day])
 
 
-def month_words(day: date) -> str:
+def format_month(day: date) -> str:
     """Format the date's era year and month, as in 「令和3年5月」."""
     return format_date(day).partition("月")[0] + "月"

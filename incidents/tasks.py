@@ -11,10 +11,10 @@ from django.urls import reverse, reverse_lazy
 from incidents.cases.council_reports import items_without_report, report_due_on
 from incidents.cases.narrowing import TO_FINISH
 from incidents.cases.open_commitments import unknown_items
-from incidents.cases.reopened_duties import PUBLISHED_TABLES, outdated
+from incidents.cases.reopened_duties import PUBLISHED_TABLES, outdated_yearly_tables
 from incidents.cases.step_helpers import tab_url
-from incidents.duties.awaited_facts import awaited_by, awaited_words, with_awaited_facts
-from incidents.duties.tasks import TO_ACCEPT, ReportsOwed, acceptance, shared_duties
+from incidents.duties.awaited_facts import awaited_facts_text, facts_due_on, with_awaited_facts
+from incidents.duties.tasks import TO_ACCEPT, ReportsOwed, acceptance_task_fields, shared_duties
 from incidents.follow_up_notices.tasks import UpdatesOwed
 from incidents.models import (
     DutyAnswer,
@@ -71,7 +71,10 @@ class IncidentsToAccept(Incidents):
 
     def tasks(self, items: list[Incident]) -> list[Task]:
         duties = shared_duties(self, items)
-        return [self.line(case, detail=self.task(case).detail, **acceptance(case, duties[case])) for case in items]
+        return [
+            self.line(case, detail=self.task(case).detail, **acceptance_task_fields(case, duties[case]))
+            for case in items
+        ]
 
 
 @register
@@ -103,7 +106,7 @@ class OwnIncidents(Incidents):
         task = replace(super().task(row), concerns_head=row.may_be_reportable)
         if row.status == IncidentStatus.REPORTED and row.cause and looks_plain(row, shared_duties(self, [row])[row]):
             return replace(task, is_awaited=True)
-        if awaited := awaited_words(row):
+        if awaited := awaited_facts_text(row):
             task = replace(task, detail=f"{task.detail}　{awaited}")
         if not row.has_events and row.may_be_reportable:
             # the office needs it for the prompt report (速報)
@@ -114,7 +117,7 @@ class OwnIncidents(Incidents):
         if awaited:
             url = reverse("send_new_facts", args=[row.pk])
             task = replace(task, verb="事故の調査の結果を報告する", button="報告", step_url=url)
-            return replace(task, target=awaited_by(row), priority=Priority.PROMPT)
+            return replace(task, target=facts_due_on(row), priority=Priority.PROMPT)
         if not row.has_measures:
             return replace(task, verb="再発防止策を入力する", step_url=reverse("edit_measures", args=[row.pk]))
         return replace(task, is_awaited=True)
@@ -148,7 +151,7 @@ class IncidentsToClose(Incidents):
 
 
 @register
-class DraftsLeft(Incidents):
+class LeftoverDrafts(Incidents):
     """Tasks for incidents that were closed or cancelled within the last year and still have a draft document."""
 
     code, title, order = "incident_drafts_left", "下書きが残る終了した事故", 17
@@ -380,7 +383,7 @@ class OutdatedTables(TaskSource):
         return self.permitted(self.probe(), self.actions)
 
     def read(self, rows: QuerySet) -> list[YearlyTable]:
-        return outdated(rows.filter(PUBLISHED_TABLES.doubtful()) & self.rows())
+        return outdated_yearly_tables(rows.filter(PUBLISHED_TABLES.doubtful()) & self.rows())
 
     def task(self, row: YearlyTable) -> Task:
         url = reverse("incident_year", query={"year": row.fiscal_year})

@@ -34,7 +34,7 @@ def after_migrate(using: str, **kwargs: object) -> None:
     if using != DEFAULT_DB_ALIAS or not schema_version.is_migrated() or not IncidentKind.objects.exists():
         return
     try:
-        add_attacks("edit_reference")
+        add_cyberattack_choices("edit_reference")
         upgrading.convert()
         _make_notes_private()
         _add_substitute_tasks()
@@ -46,7 +46,7 @@ def after_migrate(using: str, **kwargs: object) -> None:
 
 
 @transaction.atomic
-def add_attacks(action: str) -> None:
+def add_cyberattack_choices(action: str) -> None:
     """Append the standard incident kinds and cause codes for cyberattacks to the municipality's own.
 
     An entry that the municipality has renamed or ended is not added again.

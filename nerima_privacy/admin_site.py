@@ -40,7 +40,7 @@ class WardAdminSite(admin.AdminSite):
         found = super().get_app_list(request, app_label)
         if app_label is None:
             found = _main_tables_first(found)
-        for app in (one for one in found if features.words_off_in(one["name"])):
+        for app in (one for one in found if features.disabled_terms_in(one["name"])):
             app["name"] = "、".join(str(table["name"]) for table in app["models"])
         return found
 

@@ -14,7 +14,7 @@ from nerima_core.common.middleware import Middleware
 from nerima_core.dispatches.services.stale_approvals import lapse_changed_approvals
 from nerima_core.history.request_writes import RequestWrites, watch_writes
 from nerima_core.web import menu_counts
-from nerima_core.web.tasks.notices import read_done_by_step
+from nerima_core.web.tasks.notices import mark_notices_read_after_step
 from nerima_privacy.public.site.announcements import announce_site_update
 from registry.activities.entry_updates.announcements import announce_outdated_entries
 
@@ -29,7 +29,7 @@ class AnsweredRequest:
     date_sentences: list[str]  # messages saying how each date entered without a year was interpreted
 
     @property
-    def leads_on(self) -> bool:
+    def is_redirect(self) -> bool:
         """Whether the response is a redirect, which for a form means that it was accepted."""
         return self.response.has_header("Location") or self.response.has_header("HX-Redirect")
 
@@ -54,7 +54,7 @@ class AfterStepMiddleware(Middleware):
 
 
 def read_done_notices(answered: AnsweredRequest) -> None:
-    read_done_by_step(answered.request, answered.response)
+    mark_notices_read_after_step(answered.request, answered.response)
 
 
 def store_menu_count(answered: AnsweredRequest) -> None:
@@ -72,12 +72,12 @@ def lapse_approvals(answered: AnsweredRequest) -> None:
 
 
 def announce_publication(answered: AnsweredRequest) -> None:
-    if answered.leads_on:
+    if answered.is_redirect:
         announce_site_update(answered.request, answered.writes.actions)
 
 
 def announce_copies(answered: AnsweredRequest) -> None:
-    if answered.leads_on:
+    if answered.is_redirect:
         announce_outdated_entries(answered.request, answered.writes.rows)
 
 
@@ -86,7 +86,7 @@ def echo_dates(answered: AnsweredRequest) -> None:
 
     Without JavaScript, that is otherwise shown beside the field only when the form is rejected.
     """
-    if answered.date_sentences and answered.request.method == "POST" and answered.leads_on:
+    if answered.date_sentences and answered.request.method == "POST" and answered.is_redirect:
         messages.info(answered.request, "".join(dict.fromkeys(answered.date_sentences)))
 
 

@@ -125,7 +125,7 @@ def manage(argv: list[str]) -> None:
 
     from nerima_core.history.keys import WrongKeys
 
-    temp_files.adopt()
+    temp_files.use_process_folder()
     try:
         execute_from_command_line(argv)
     except WrongKeys as wrong:

@@ -11,7 +11,7 @@ from nerima_core.organization.paper_approvals import PaperApprovalMissing
 from nerima_core.organization.rules import NotPermitted
 from nerima_core.printing import request_layouts
 from nerima_core.web.paper_approvals import ask_for_approval
-from nerima_core.web.state_conflicts import answer_late
+from nerima_core.web.state_conflicts import state_conflict_response
 from nerima_privacy.home.errors import unavailable
 
 logger = logging.getLogger("home.middleware")  # the released name: log collectors filter by it
@@ -36,7 +36,7 @@ class DomainErrorMiddleware(Middleware):
         if isinstance(exception, PaperApprovalMissing):
             return ask_for_approval(request, exception)
         if isinstance(exception, NotPermitted):
-            return answer_late(request, exception)
+            return state_conflict_response(request, exception)
         refusal = request_layouts.broken_layout_behind(exception) or exception
         if isinstance(refusal, DomainError):
             return render(request, "409.html", {"message": str(refusal)}, status=409)

@@ -18,7 +18,7 @@ from django.urls import reverse
 from gunicorn.app.wsgiapp import WSGIApplication
 
 from nerima_core.common import schema_version, temp_files
-from nerima_core.notices.workers.supervisor import Keeper
+from nerima_core.notices.workers.supervisor import Supervisor
 from nerima_privacy import paths
 from nerima_privacy.operations import static_files
 from nerima_privacy.settings import checks
@@ -34,7 +34,7 @@ def _work() -> None:
 class ServedApplication(WSGIApplication):
     """gunicorn, which ends the worker when it ends."""
 
-    worker = Keeper(_work)  # started before gunicorn forks its own processes
+    worker = Supervisor(_work)  # started before gunicorn forks its own processes
 
     def chdir(self) -> None:
         """Nothing: gunicorn would put the current folder first on the import path."""
@@ -118,7 +118,7 @@ def run(*, is_new_ward: bool) -> None:
     # What a start loads stays: looking through it for garbage every 700 objects took a seventh of the time.
     gc.set_threshold(1_000_000)
     checks.set_up()
-    temp_files.adopt()
+    temp_files.use_process_folder()
     checks.refuse_unsafe_settings()
     checks.refuse_missing_packages()
     prepare(is_new_ward=is_new_ward)

@@ -17,7 +17,7 @@ from django.urls import Resolver404
 from nerima_core.history import page_tokens
 from nerima_core.history.links import Link
 from nerima_core.organization.permissions import PUBLIC_PAGES
-from nerima_core.organization.permissions.version_checked_actions import SHOWN
+from nerima_core.organization.permissions.version_checked_actions import VERSION_CHECKED_PARTS
 from nerima_core.web.routes import Route
 
 _POST_FORM = re.compile(r'<form\b([^>]*\bmethod="post"[^>]*)>(.*?)</form>', re.DOTALL)
@@ -53,7 +53,9 @@ class Client(test.Client):
         if user_id is None:
             return {}
         route = _route(_step_url(url))
-        opening = page_tokens.new_opening(position)._replace(step=route.path if route and route.name in SHOWN else "")
+        opening = page_tokens.new_page_view(position)._replace(
+            step=route.path if route and route.name in VERSION_CHECKED_PARTS else ""
+        )
         return {page_tokens.FIELD: page_tokens.sign(opening, user_id)}
 
     def request(self, **request):
@@ -97,9 +99,9 @@ def _require_tokens(response):
             continue
         token = _TOKEN.search(fields)
         assert token, f"{page} serves a form for {url} without its token"
-        if route.name in SHOWN:
+        if route.name in VERSION_CHECKED_PARTS:
             sent = SimpleNamespace(user=response.wsgi_request.user, POST={page_tokens.FIELD: token[1]})
-            assert page_tokens.sent_opening(sent).step == route.path, f"{page} has no token for {url}"
+            assert page_tokens.submitted_page_view(sent).step == route.path, f"{page} has no token for {url}"
 
 
 def token_in(response):

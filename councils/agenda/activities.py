@@ -16,7 +16,7 @@ from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.printing.prose.paste_cleanup import BAR
 from registry.activities.models import ActivityVersion
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 _HEADINGS = {"new": "登録", "changed": "変更", "abolished": "廃止"}
 
@@ -43,7 +43,7 @@ def events_between(first: date, last: date) -> list[ActivityEvent]:
     """
     days = (first, last)
     began = Q(valid_from__range=days, moved=False, is_migrated=False)
-    versions = ActivityVersion.objects.filter(began | Q(abolished_on__range=days), status=ActivityStatus.REGISTERED)
+    versions = ActivityVersion.objects.filter(began | Q(abolished_on__range=days), status=FilingStatus.REGISTERED)
     events = []
     for version in versions.select_related("activity", "department").order_by("pk"):
         is_filed = not version.moved and not version.is_migrated

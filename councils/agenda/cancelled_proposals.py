@@ -18,7 +18,7 @@ _HEARD_AND_CALLED_OFF = Q(is_called_off=True, status__in=[Status.DECIDED, Status
 
 
 @dataclass(frozen=True)
-class CallOff:
+class Cancellation:
     at: datetime
     subject: str
     reason: str
@@ -42,20 +42,22 @@ def proposals() -> QuerySet[Proposal]:
     return Proposal.objects.filter(condition)
 
 
-def call_offs_of(keys: Collection[int], at: datetime | None = None) -> dict[int, list[CallOff]]:
+def cancellations_by_proposal(keys: Collection[int], at: datetime | None = None) -> dict[int, list[Cancellation]]:
     """Return a dict from proposal pk to its cancellations, currently or as of the moment `at`.
 
     It takes one query for the proposals and one for each kind of record.
     """
     written = Q(history_date__lte=at) if at else Q()
     found = defaultdict(list)
-    for entry in _beginnings(Proposal.history.filter(written, id__in=keys), Q(status=Status.WITHDRAWN)):
-        found[entry.id].append(CallOff(entry.history_date, "継続審議となっていた案件", entry.history_change_reason))
+    for entry in _state_start_entries(Proposal.history.filter(written, id__in=keys), Q(status=Status.WITHDRAWN)):
+        found[entry.id].append(
+            Cancellation(entry.history_date, "継続審議となっていた案件", entry.history_change_reason)
+        )
     for kind in KINDS.values():
-        for entry in _beginnings(kind.model.history.filter(written, proposal__in=keys), _HEARD_AND_CALLED_OFF):
+        for entry in _state_start_entries(kind.model.history.filter(written, proposal__in=keys), _HEARD_AND_CALLED_OFF):
             sheet = entry.instance
             subject = f"{sheet_name(sheet)}の{sheet.event}"
-            found[entry.proposal_id].append(CallOff(entry.history_date, subject, entry.history_change_reason))
+            found[entry.proposal_id].append(Cancellation(entry.history_date, subject, entry.history_change_reason))
     return found
 
 
@@ -64,12 +66,12 @@ def was_undone(item: AgendaItem) -> bool:
     if item.matter_kind != MATTER_KIND or item.matter_row is None:
         return False
     key = item.matter_row
-    reported = call_offs_of([key], at=item.history.earliest("history_id").history_date)[key]
-    standing = call_offs_of([key])[key]
+    reported = cancellations_by_proposal([key], at=item.history.earliest("history_id").history_date)[key]
+    standing = cancellations_by_proposal([key])[key]
     return not standing or not set(reported) <= set(standing)
 
 
-def _beginnings(trail: QuerySet, state: Q) -> QuerySet:
+def _state_start_entries(trail: QuerySet, state: Q) -> QuerySet:
     """Return, for each row currently in `state`, the history entry since which it has been in that state without a
     break.
     """

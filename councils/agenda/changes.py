@@ -56,7 +56,7 @@ def _outdated_fields(meeting: Meeting, items: tuple[AgendaItem, ...]) -> list[tu
     return found
 
 
-def present_presenters(item: AgendaItem, day: date) -> list[Presenter]:
+def current_presenters(item: AgendaItem, day: date) -> list[Presenter]:
     """Return the presenters that the agenda item would get if the agenda were updated for `day`. Does not save."""
     return _updated_presenters(item, presenters_of(item), _proposal_trail([item]), day)
 

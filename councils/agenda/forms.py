@@ -112,7 +112,7 @@ class BringForm(ProjectForm):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        offered = matters.waiting(timezone.localdate(), also_listed=self.is_bound)  # it may be sent twice
+        offered = matters.pending_matters(timezone.localdate(), also_listed=self.is_bound)  # it may be sent twice
         offer_matters(self, "matter", offered, "選択してください")
         field: Any = self.fields["meeting"]
         rows = Meeting.objects.filter(status__in=matters.AHEAD).select_related("body").order_by("held_on", "pk")

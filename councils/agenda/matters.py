@@ -41,7 +41,7 @@ from oversight.assessments.services.assessing import take_back_review, take_revi
 from oversight.audits.models import AuditPaper
 
 # How long after its issue a paper is suggested for an agenda. A council may meet only once a year.
-OFFERED = timedelta(days=550)
+SUGGESTED_FOR = timedelta(days=550)
 AHEAD = [MeetingStatus.PREPARING, MeetingStatus.CONVENED, MeetingStatus.OPEN]
 _ON_AGENDA = AgendaItem.objects.filter(is_removed=False).exclude(meeting__status=MeetingStatus.CANCELLED).order_by()
 
@@ -156,7 +156,7 @@ def register(kind: type[Matter]) -> type[Matter]:
 
 
 @register
-class Review(Matter):
+class AssessmentReview(Matter):
     code, page, is_paper = "assessment", "assessed_work_list", False
     subject, block = Subject.ASSESSMENT, BlockKind.CONSULTATION
 
@@ -204,7 +204,7 @@ def unreplaced(issued: QuerySet) -> QuerySet:
 
 
 def _in_force(issued: QuerySet, day: date) -> QuerySet:
-    return unreplaced(issued).filter(issued_on__gte=day - OFFERED)
+    return unreplaced(issued).filter(issued_on__gte=day - SUGGESTED_FOR)
 
 
 @register
@@ -246,7 +246,7 @@ class IncidentReport(Matter):
 
 
 @register
-class Answer(Matter):
+class FollowUpAnswer(Matter):
     code, page, subject, is_paper = "follow-up", "followup_list", Subject.FOLLOW_UP, False
 
     def __str__(self) -> str:
@@ -303,7 +303,7 @@ def open_items(code: str, row: int | OuterRef) -> QuerySet[AgendaItem]:
     return _ON_AGENDA.filter(matter_kind=code, matter_row=row).exclude(outcome__is_undone=False)
 
 
-def waiting(day: date, *, also_listed: bool = False) -> list[Matter]:
+def pending_matters(day: date, *, also_listed: bool = False) -> list[Matter]:
     """Return the matters of all enabled kinds that are on no agenda yet or were deferred, with one query per kind.
 
     With `also_listed`, those already on an agenda are included.
@@ -314,12 +314,12 @@ def waiting(day: date, *, also_listed: bool = False) -> list[Matter]:
     return found
 
 
-def waiting_for(meeting: Meeting, day: date) -> list[Matter]:
+def pending_matters_for(meeting: Meeting, day: date) -> list[Matter]:
     """Return the pending matters that this meeting's body should hear."""
-    return [matter for matter in waiting(day) if matter.is_for(meeting)]
+    return [matter for matter in pending_matters(day) if matter.is_for(meeting)]
 
 
-def follow(outcome: Outcome, actor: Actor) -> None:
+def apply_outcome_to_matter(outcome: Outcome, actor: Actor) -> None:
     """Apply an agenda item's approval or report, or its undoing, to the item's matter, if it has one."""
     item = outcome.item
     if not item.matter_kind or outcome.result not in (*APPROVALS, Result.REPORTED):
@@ -334,7 +334,7 @@ def review_meetings() -> dict[str, Any]:
     date.
     """
     later = Meeting.objects.filter(status__in=AHEAD)
-    items = open_items(Review.code, OuterRef("pk"))
+    items = open_items(AssessmentReview.code, OuterRef("pk"))
     return {
         "review_meeting": Subquery(items.values("meeting")[:1]),
         "review_day": Subquery(items.values("meeting__held_on")[:1]),

@@ -38,7 +38,7 @@ def printed_names(presenters: Iterable[Presenter]) -> str:
     return SEPARATOR.join(dict.fromkeys(row.name for row in presenters))
 
 
-def acting_for(presenters: Iterable[Presenter], day: date) -> list[Department]:
+def presenting_departments(presenters: Iterable[Presenter], day: date) -> list[Department]:
     """Return the departments that present on `day`: the chosen ones, or their successors."""
     chosen = departments_among(presenters)
     return list(dict.fromkeys(acting for department in chosen for acting in _acting_departments(department, day)))

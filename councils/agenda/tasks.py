@@ -11,10 +11,10 @@ from django.urls import reverse
 
 from councils.agenda import matters
 from councils.agenda.candidates import candidates
-from councils.agenda.services.carry_overs import unfinished, waiting_items
+from councils.agenda.services.carry_overs import unfinished_items, waiting_items
 from councils.meetings import deadlines
 from councils.meetings.pending_items import carried_key, proposal_key
-from councils.meetings.tasks import Secretariats
+from councils.meetings.tasks import SecretariatTaskSource
 from councils.models import (
     AgendaItem,
     BlockKind,
@@ -26,7 +26,7 @@ from nerima_core.common.countdown import Countdown
 from nerima_core.web.tasks import Priority, Task, register
 from nerima_core.web.tasks.start_dates import first_written, last_written, local_day
 from registry.records.models import Proposal
-from registry.records.proposals.tasks import Proposals, proposals_in
+from registry.records.proposals.tasks import Proposals, proposal_list_url
 from registry.records.sheets.kinds import KINDS
 from registry.records.states import Route, Status
 
@@ -43,7 +43,7 @@ class _Deadline(TypedDict):
 
 
 @register
-class Candidates(Secretariats, Proposals):
+class Candidates(SecretariatTaskSource, Proposals):
     """A task source for accepted proposals that are on no agenda yet."""
 
     code = "candidates"
@@ -73,7 +73,7 @@ class Candidates(Secretariats, Proposals):
 
 
 @register
-class CarriedItems(Secretariats):
+class CarriedItems(SecretariatTaskSource):
     """A task source for manually entered agenda items that were deferred, or whose meeting was cancelled."""
 
     code = "carried_items"
@@ -86,7 +86,7 @@ class CarriedItems(Secretariats):
     related = ["meeting"]
 
     def probe(self) -> QuerySet:
-        return unfinished().filter(meeting__held_on__gte=self.day - matters.OFFERED)
+        return unfinished_items().filter(meeting__held_on__gte=self.day - matters.SUGGESTED_FOR)
 
     def rows(self) -> QuerySet:
         return waiting_items(self.day)
@@ -112,7 +112,7 @@ class CarriedItems(Secretariats):
 
 
 @register
-class PapersToReport(Secretariats):
+class PapersToReport(SecretariatTaskSource):
     """A task source for papers still to be reported to the council, shown once a meeting is planned.
 
     It lists those that were deferred or issued since the last meeting. The agenda page suggests older ones too.
@@ -130,7 +130,7 @@ class PapersToReport(Secretariats):
 
     def read(self, rows: QuerySet) -> list[matters.Matter]:
         last = Meeting.objects.held().filter(body__kind=BodyKind.COUNCIL).aggregate(day=Max("held_on"))["day"]
-        return [matter for matter in matters.waiting(self.day) if matter.is_task(last or date.min)]
+        return [matter for matter in matters.pending_matters(self.day) if matter.is_task(last or date.min)]
 
     def task(self, row: matters.Matter) -> Task:
         url = reverse("bring_matter", query={"matter": row.key})
@@ -156,7 +156,7 @@ class ProposalsToAccept(Proposals):
     form = "accept_proposal"
     assumed_days = 14
     actions = ("accept_proposal",)
-    list_url = proposals_in(Status.SUBMITTED)
+    list_url = proposal_list_url(Status.SUBMITTED)
     can_return = True
 
     def read(self, rows: QuerySet) -> QuerySet:

@@ -7,7 +7,7 @@ from councils.amendments.comparing import compared, shortened
 from councils.models import Amendment
 from councils.papers.dates import in_paper_style
 from nerima_core.printing.prose.paste_cleanup import clean
-from nerima_core.printing.prose.typesetting import pieces
+from nerima_core.printing.prose.typesetting import typeset_blocks
 from nerima_core.printing.sheets import Sheet
 
 CODE = "amendment"
@@ -40,9 +40,9 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
         "sheet": {"code": layout["code"], "title": layout["title"]},
         **given,
         "dated": in_paper_style(given["dated"]),
-        "lead": pieces(clean(given["lead"])) if given["lead"] else [],
+        "lead": typeset_blocks(clean(given["lead"])) if given["lead"] else [],
         "sections": [
-            (labels[key], pieces(clean(values.get(key, ""))))
+            (labels[key], typeset_blocks(clean(values.get(key, ""))))
             for key in ("reason", "content", "effective", "comparison")
         ],
         "table_title": phrases["table"].format(ordinance=given["ordinance"]),

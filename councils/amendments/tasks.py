@@ -1,6 +1,6 @@
 """Home page tasks for enacting an ordinance amendment and filing it with the Commission (個人情報保護委員会)."""
 
-from councils.meetings.tasks import Secretariats
+from councils.meetings.tasks import SecretariatTaskSource
 from councils.models import (
     Amendment,
 )
@@ -9,7 +9,7 @@ from registry.records.sheets.regimes import CRITERIA_CLOSED
 
 
 @register
-class AmendmentsUnderWay(Secretariats):
+class AmendmentsUnderWay(SecretariatTaskSource):
     code = "amendments"
     title = "公布を待つ条例改正"
     order = 57

@@ -10,7 +10,7 @@ from django.views.decorators.http import require_GET
 from councils.amendments import services
 from councils.amendments.forms import AmendmentForm, CorrectEnactmentForm, CreateAmendmentForm, EnactForm, FileForm
 from councils.amendments.sheets import CODE
-from councils.meetings.previous_input import typed_before
+from councils.meetings.previous_input import values_before_undo
 from councils.meetings.views.steps import (
     StepView,
 )
@@ -110,7 +110,7 @@ class EnactAmendmentView(AmendmentFormView):
     submit_label = "公布を登録"
 
     def get_initial(self) -> dict[str, Any]:
-        undone = typed_before(self.object, "undo_enactment", "enacted_on", "effective_on")
+        undone = values_before_undo(self.object, "undo_enactment", "enacted_on", "effective_on")
         return {"effective_on": self.object.effective_on} | undone
 
 
@@ -140,5 +140,5 @@ class FileAmendmentView(AmendmentFormView):
 
     def get_initial(self) -> dict[str, Any]:
         if self.object.filed_on is None:
-            return typed_before(self.object, "undo_enactment", "filed_on", "filing_note")
+            return values_before_undo(self.object, "undo_enactment", "filed_on", "filing_note")
         return {"filed_on": self.object.filed_on, "filing_note": self.object.filing_note}

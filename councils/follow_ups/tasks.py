@@ -7,7 +7,7 @@ from django.urls import reverse_lazy
 
 from councils.agenda import matters
 from councils.meetings import deadlines
-from councils.meetings.tasks import Secretariats
+from councils.meetings.tasks import SecretariatTaskSource
 from councils.models import (
     FollowUp,
     FollowUpStatus,
@@ -77,7 +77,7 @@ class WatchedFollowUps(TaskSource):
 
 
 @register
-class FollowUpsToReport(Secretariats):
+class FollowUpsToReport(SecretariatTaskSource):
     """A task source for answered follow-ups to report to the council.
 
     Each stays pending until a later meeting exists.
@@ -102,7 +102,7 @@ class FollowUpsToReport(Secretariats):
             held_on__gt=OuterRef("meeting__held_on"),
             held_on__gte=OuterRef("answered_on"),
         )
-        listed = matters.open_items(matters.Answer.code, OuterRef("pk"))
+        listed = matters.open_items(matters.FollowUpAnswer.code, OuterRef("pk"))
         return super().read(rows.annotate(has_meeting=Exists(later), is_listed=Exists(listed)))
 
     def task(self, row: WithAnnotations[FollowUp, _LaterMeeting]) -> Task:
@@ -121,4 +121,4 @@ class FollowUpsToReport(Secretariats):
             return self.line(row)  # the later meeting is over, so only the report can be entered
         task = self.line(row, verb="回答を会議の次第に追加する", button="追加")
         deadline = deadlines.agenda_deadline(meetings, row.answered_on)
-        return self.due_with_papers(task, deadline, matters.Answer(row).key)
+        return self.due_with_papers(task, deadline, matters.FollowUpAnswer(row).key)

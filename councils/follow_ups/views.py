@@ -13,7 +13,7 @@ from django.views.decorators.http import require_GET
 from councils.follow_ups import services
 from councils.follow_ups.forms import AnswerForm, CreateFollowUpForm, DropForm, EditFollowUpForm, ReportForm
 from councils.letters.queries import with_conditions
-from councils.meetings.previous_input import typed_before
+from councils.meetings.previous_input import values_before_undo
 from councils.meetings.views.steps import (
     MeetingFormView,
 )
@@ -171,7 +171,7 @@ class AnswerFollowupView(FollowupFormView):
     submit_label = "回答"
 
     def get_initial(self) -> dict[str, Any]:
-        undone = {} if self.object.answer else typed_before(self.object, "undo_followup_answer", "answer")
+        undone = {} if self.object.answer else values_before_undo(self.object, "undo_followup_answer", "answer")
         return super().get_initial() | undone
 
 
@@ -189,7 +189,7 @@ class DropFollowupView(FollowupFormView):
     submit_label = "対応不要として登録"
 
     def get_initial(self) -> dict[str, Any]:
-        return {"reason": typed_before(self.object, "reopen_followup", "drop_reason").get("drop_reason")}
+        return {"reason": values_before_undo(self.object, "reopen_followup", "drop_reason").get("drop_reason")}
 
 
 class UndoAnswerView(FollowupFormView):

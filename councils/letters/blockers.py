@@ -18,7 +18,7 @@ NO_GROUND = "諮問の根拠が選択されていません。諮問書のペー�
 _NO_ITEM = "この諮問は、どの会議の次第にもありません。先に、議題を次第に追加してください。"
 
 
-def to_drafting(item: AgendaItem, kind: str) -> str:
+def drafting_blocker(item: AgendaItem, kind: str) -> str:
     if item.is_removed:
         return "この議題は、次第から削除されています。会議のページから、改めて操作してください。"
     if item.consultation is None:
@@ -75,7 +75,7 @@ def member_names(letter: CouncilLetter) -> str:
     return f"{found}除く場合は、{remedy}。"
 
 
-def to_publication(letter: CouncilLetter) -> str:
+def publication_blocker(letter: CouncilLetter) -> str:
     if not letter.is_opinion:
         return "公開できるのは、答申書のみです。"
     if queries.closed_items().filter(consultation=letter.consultation).exists():

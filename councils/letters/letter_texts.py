@@ -6,10 +6,10 @@ from typing import TYPE_CHECKING, TypedDict
 from django.db.models import Q
 from django.utils import timezone
 
-from councils.agenda.presenters import acting_for, presenters_of
+from councils.agenda.presenters import presenters_of, presenting_departments
 from councils.letters import queries
 from councils.models import AgendaItem, Body, Consultation, CouncilLetter, LetterKind, Office, OfficeHolding, Outcome
-from incidents.statements.text_merge import merged
+from incidents.statements.text_merge import merge_text
 from nerima_core.common.request_cache import request_cached
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.models import Dispatch
@@ -35,11 +35,11 @@ def departments_of(item: AgendaItem) -> list[Department]:
     """
     if item.proposal is not None:
         return [item.proposal.owner]
-    return acting_for(presenters_of(item), item.meeting.held_on)
+    return presenting_departments(presenters_of(item), item.meeting.held_on)
 
 
 @request_cached
-def issued_request(consultation: int | None) -> CouncilLetter | None:
+def issued_consultation_letter(consultation: int | None) -> CouncilLetter | None:
     """Return the consultation's issued consultation letter (諮問書) that is in force, or None."""
     return CouncilLetter.objects.in_force().filter(Q(consultation=consultation), kind=LetterKind.CONSULTATION).last()
 
@@ -49,7 +49,7 @@ def proposed_organ(item: AgendaItem) -> Department | None:
 
     It is the organ of the issued consultation letter, or else the single organ of the item's departments.
     """
-    request = issued_request(item.consultation_id)
+    request = issued_consultation_letter(item.consultation_id)
     if request is not None:
         return request.organ
     organs = {department.lineage[-1] for department in departments_of(item)}
@@ -116,7 +116,7 @@ def fill(letter: CouncilLetter, made_from: Snapshot) -> None:
         if drafted == fact.value:
             continue
         if fact.name in _PROSE:
-            setattr(letter, fact.name, merged(drafted, getattr(letter, fact.name), fact.value))
+            setattr(letter, fact.name, merge_text(drafted, getattr(letter, fact.name), fact.value))
         else:
             setattr(letter, fact.name, fact.value)
 
@@ -143,7 +143,7 @@ def _opinion_words(letter: CouncilLetter, item: AgendaItem) -> dict[str, str]:
         "citation": "",
     }
     events = []
-    request = issued_request(letter.consultation_id)
+    request = issued_consultation_letter(letter.consultation_id)
     if request is not None:
         words["title"] = request.title
         words["citation"] = Dispatch.objects.of(request.PAPER_KIND, request.pk).get().citation
@@ -170,7 +170,7 @@ def _conclusion(letter: CouncilLetter, outcome: Outcome) -> str:
     layout = sheets.layout_for(sheets.get(letter.sheet_code), letter, today=letter.paper_day)
     sentence = str(layout.wording["phrases"][outcome.result])
     if outcome.item.point:
-        request = issued_request(letter.consultation_id)
+        request = issued_consultation_letter(letter.consultation_id)
         question = request.question if request and not request.upload_id else outcome.item.point
         sentence = f"諮問のあった「{''.join(question.splitlines())}」については、{outcome.label}ものと認めます。"
     if outcome.phrase == outcome.label:

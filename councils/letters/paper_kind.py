@@ -14,7 +14,7 @@ from nerima_core.dispatches.kinds import Description, LayoutUse, Options, PaperK
 from nerima_core.dispatches.layout_omissions import sheet_use
 from nerima_core.dispatches.models import COUNCIL, Approval, Dispatch, Status, Way
 from nerima_core.dispatches.services.locks import dispatch_for_draft
-from nerima_core.files.gate.queries import flagged
+from nerima_core.files.gate.queries import flagged_files
 from nerima_core.history.errors import DomainError
 from nerima_core.history.fact_snapshots import ChangedFact, Fact
 from nerima_core.history.write_context import Actor
@@ -61,19 +61,19 @@ class CouncilLetters(PaperKind):
         return letter_texts.facts_of(row)
 
     def take_facts(self, row: CouncilLetter, on: date, actor: Actor) -> None:
-        drafts.take_facts(row, dispatch_for_draft(self, row).made_from, actor)
+        drafts.refresh_draft(row, dispatch_for_draft(self, row).made_from, actor)
 
     def changes_since_issue(self, row: CouncilLetter) -> list[ChangedFact]:
         return [ChangedFact("議題、審議の結果または諮問番号")] if self.marks([row.pk]) else []
 
-    def may_move_day(self, row: CouncilLetter) -> bool:
+    def may_change_date(self, row: CouncilLetter) -> bool:
         """Return whether the letter's date may be changed. It may not for an attached PDF, which has its own date."""
         return row.upload_id is None
 
     def set_day(self, row: CouncilLetter, day: date) -> None:
         if row.confirmed_on and day < row.confirmed_on:
             raise DomainError(f"会長が確認した日（{format_date(row.confirmed_on)}）より前の日付には、できません。")
-        if self.may_move_day(row):
+        if self.may_change_date(row):
             row.paper_day = day
 
     def require_ready(self, row: CouncilLetter, options: Options, on: date, actor: Actor) -> None:
@@ -87,7 +87,7 @@ class CouncilLetters(PaperKind):
             yield "文書番号は、未入力です。決裁すると、番号なしで発出されます。"
         if row.upload_id:
             yield "別に作成したPDFを発出します。PDFを開いて、内容を確認してください。"
-        for upload in flagged([row.upload]):
+        for upload in flagged_files([row.upload]):
             yield f"「{upload.stored.name}」は、{upload.state}"
 
     def url_after_sending(self, row: CouncilLetter) -> str:
@@ -99,8 +99,8 @@ class CouncilLetters(PaperKind):
     def draft_correction(self, row: CouncilLetter, sentence: str, on: date, actor: Actor) -> CouncilLetter:
         return drafts.draft_correction(row, sentence, on, actor)
 
-    def follow_cancellation(self, dispatch: Dispatch, on: date, actor: Actor) -> None:
-        issuance.pass_on(self.get(dispatch.row), "は、取り消されました。", on, actor)
+    def on_cancelled(self, dispatch: Dispatch, on: date, actor: Actor) -> None:
+        issuance.propagate_letter_change(self.get(dispatch.row), "は、取り消されました。", on, actor)
 
     def held_back(self) -> QuerySet[CouncilLetter]:
         """Return the unsent consultation letters (諮問書) that will go out with a meeting packet that is still to be

@@ -47,7 +47,7 @@ def decisions() -> QuerySet:
     return Outcome.objects.filter(is_undone=False, result__in=DECISIONS).annotate(resolution=words)
 
 
-def owed_opinions() -> QuerySet[Outcome]:
+def outcomes_needing_opinion() -> QuerySet[Outcome]:
     """Return the meeting outcomes that require an opinion (答申書) but have neither a draft nor one in force."""
     begun = CouncilLetter.objects.current().filter(kind=LetterKind.OPINION)
     outcomes = Outcome.objects.filter(expects_opinion=True, is_undone=False, result__in=DECISIONS)
@@ -101,7 +101,7 @@ def closed_items() -> QuerySet[AgendaItem]:
     return AgendaItem.objects.filter(Q(is_public=False) | Q(meeting__is_public=False), is_removed=False)
 
 
-def _fit_for_the_public() -> QuerySet[CouncilLetter]:
+def _eligible_for_publication() -> QuerySet[CouncilLetter]:
     """Return the up-to-date opinions (答申書) in force whose consultation was never heard in closed session.
 
     An opinion describes all its meetings, so a single closed session prevents publication.
@@ -112,7 +112,7 @@ def _fit_for_the_public() -> QuerySet[CouncilLetter]:
 
 def publishable() -> QuerySet[CouncilLetter]:
     sent = Dispatch.objects.filter(kind=CouncilLetter.PAPER_KIND, status=Status.SENT)
-    return _fit_for_the_public().filter(pk__in=sent.values("row"), item__meeting__status=MeetingStatus.CLOSED)
+    return _eligible_for_publication().filter(pk__in=sent.values("row"), item__meeting__status=MeetingStatus.CLOSED)
 
 
 def to_publish() -> QuerySet[CouncilLetter]:
@@ -132,7 +132,7 @@ def published() -> QuerySet:
     """
     earlier = replaced().filter(item=OuterRef("item"), kind=LetterKind.OPINION, paper_day__lt=OuterRef("paper_day"))
     answered_on = Coalesce(Subquery(earlier.values("paper_day")[:1]), "paper_day")
-    letters = _fit_for_the_public().filter(publication__withheld_reason="")
+    letters = _eligible_for_publication().filter(publication__withheld_reason="")
     cleared = letters.annotate(clearance=clearance_of("upload__")).filter(Q(clearance=None) | ~Q(clearance=HELD))
     dated = cleared.annotate(answered_on=answered_on)
     return dated.select_related("publication", "upload").order_by("-answered_on", "-pk")

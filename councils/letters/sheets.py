@@ -20,10 +20,10 @@ from nerima_core.files.services import content_of
 from nerima_core.printing import output
 from nerima_core.printing.letterhead import NO_SEAL, SEAL
 from nerima_core.printing.prose.paste_cleanup import clean
-from nerima_core.printing.prose.typesetting import pieces
+from nerima_core.printing.prose.typesetting import typeset_blocks
 from nerima_core.printing.sheets import Issued, Layout, Sheet, Values, register
 
-_PLACES = {"addressee": "宛名", "title": "件名", "consultation": "諮問番号", "citation": "諮問書の日付と文書番号"}
+_PLACEHOLDERS = {"addressee": "宛名", "title": "件名", "consultation": "諮問番号", "citation": "諮問書の日付と文書番号"}
 # A board addressed without naming its chair takes the honorific for organizations (御中) instead of 様.
 _BOARD_AS_PERSON = re.compile(r"((?:委員会|議会|審査会)\s*)様\Z")
 # A layout that was stored before these sections existed lacks them.
@@ -63,7 +63,7 @@ def values(letter: CouncilLetter) -> Values:
 
 def context(values: Values, layout: Layout, baseline: object = None) -> dict[str, object]:
     phrases = layout["wording"]["phrases"]
-    places = {name: values.get(name, "") for name in _PLACES}
+    places = {name: values.get(name, "") for name in _PLACEHOLDERS}
     # Format both variants, so that the layout editor detects a wrong placeholder in either.
     lead = phrases["lead"].format(**places)
     cited_lead = phrases.get("cited_lead", "").format(**places)
@@ -87,7 +87,7 @@ def context(values: Values, layout: Layout, baseline: object = None) -> dict[str
         "sections": [
             {
                 "heading": f"{fullwidth(number)}　{headings[name]}",
-                "pieces": pieces(clean(values[name])),
+                "pieces": typeset_blocks(clean(values[name])),
             }
             for number, name in enumerate(filled, 1)
         ],
@@ -112,11 +112,11 @@ def _sections_of(layout: Layout) -> tuple[str, ...]:
 
 def _placeholders(layout: Layout) -> Mapping[str, str]:
     if "cited_lead" in layout["wording"]["phrases"]:
-        return _PLACES
-    return {name: label for name, label in _PLACES.items() if name != "citation"}
+        return _PLACEHOLDERS
+    return {name: label for name, label in _PLACEHOLDERS.items() if name != "citation"}
 
 
-def _part_fault(layout: Layout, path: tuple[str, ...], text: str) -> str:
+def _layout_part_error(layout: Layout, path: tuple[str, ...], text: str) -> str:
     if path[-1] in DECISIONS:
         return "結論の初期値には、差込み項目を使えません。かっこを削除して、文字をそのまま入力してください。"
     return ""
@@ -151,8 +151,8 @@ def register_letters() -> None:
             issued=Issued(CouncilLetter, Q(status=PaperStatus.ISSUED)),
             sample=_sample,
             placeholders=_placeholders,
-            part_fault=_part_fault,
+            part_fault=_layout_part_error,
             part_labels=_PART_LABELS,
         )
         register(sheet)
-        output.serve_issued(sheet.code, stored_pdf)
+        output.register_issued_pdf_source(sheet.code, stored_pdf)

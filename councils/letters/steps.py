@@ -13,7 +13,7 @@ from nerima_core.dispatches import kinds
 from nerima_core.dispatches.models import Status
 from nerima_core.dispatches.services.approvals import ApprovalState
 from nerima_core.dispatches.steps import UNDER_WAY, paper_step
-from nerima_core.files.gate.queries import flagged
+from nerima_core.files.gate.queries import flagged_files
 from nerima_core.history.fact_snapshots import REFRESH, summary
 from nerima_core.web.steps import Button, Step, StepLink, current_step
 
@@ -71,15 +71,15 @@ def _writing(letter: CouncilLetter) -> Step:
     if changes := ApprovalState.of(kinds.get(letter.PAPER_KIND), letter).changes:
         return replace(step, note=f"{summary(changes)}「{REFRESH}」を押してください。")
     if obstacle := blockers.unfinished_text(letter):
-        return replace(step, note=obstacle, button=_way_to_finish(letter))
-    for upload in flagged([letter.upload]):
+        return replace(step, note=obstacle, button=_finish_button(letter))
+    for upload in flagged_files([letter.upload]):
         if upload.inspection.is_held:
             button = Button("検査の結果を確認", f"{upload.url}?next={letter.get_absolute_url()}")
             return replace(step, note=upload.summary, button=button)
     return replace(step, done=True)
 
 
-def _way_to_finish(letter: CouncilLetter) -> Button:
+def _finish_button(letter: CouncilLetter) -> Button:
     if blockers.needs_ground(letter):
         item = letter_texts.source_item(letter) or letter.item
         return Button("根拠を選択", reverse("choose_ground", args=[item.pk]))
@@ -125,7 +125,7 @@ def _publication(letter: CouncilLetter) -> Step:
     if publication and queries.published().filter(pk=letter.pk).exists():
         note = f"{format_date(publication.published_on)}公開{pending_note('public_opinion', publication.key)}"
         return replace(step, done=True, note=note)
-    if obstacle := blockers.to_publication(letter):
+    if obstacle := blockers.publication_blocker(letter):
         is_closed = queries.closed_items().filter(consultation=letter.consultation).exists()
         return replace(step, unneeded=is_closed, note=obstacle)
     step = replace(step, button=Button("確認して公開", _url("publish_opinion", letter)))

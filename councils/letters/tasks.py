@@ -7,7 +7,7 @@ from django.urls import reverse
 from councils.letters import queries as letters
 from councils.letters.blockers import OFF_THE_AGENDA
 from councils.letters.blockers import OUTDATED as LETTER_OUTDATED
-from councils.meetings.tasks import Secretariats
+from councils.meetings.tasks import SecretariatTaskSource
 from councils.models import (
     AgendaItem,
     Consultation,
@@ -21,7 +21,7 @@ from nerima_core.web.tasks.start_dates import last_of, last_written
 
 
 @register
-class OpinionsToDraft(Secretariats):
+class OpinionsToDraft(SecretariatTaskSource):
     code = "opinions_to_draft"
     title = "未作成の答申書"
     order = 52
@@ -36,7 +36,7 @@ class OpinionsToDraft(Secretariats):
         return Outcome.objects.filter(expects_opinion=True)
 
     def rows(self) -> QuerySet:
-        return letters.owed_opinions()
+        return letters.outcomes_needing_opinion()
 
     def task(self, row: Outcome) -> Task:
         return Task(
@@ -49,7 +49,7 @@ class OpinionsToDraft(Secretariats):
         )
 
 
-class CouncilLetters(Secretariats):
+class CouncilLetters(SecretariatTaskSource):
     order = 52
     counted_in = "meeting_list"
     assumed_days = 7

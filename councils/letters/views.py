@@ -22,11 +22,11 @@ from nerima_core.dispatches.models import SUBMITTED
 from nerima_core.dispatches.numbers import NUMBER
 from nerima_core.dispatches.services.approvals import ApprovalState
 from nerima_core.dispatches.views.mixins import IssueMixin
-from nerima_core.files.gate.queries import flagged
+from nerima_core.files.gate.queries import flagged_files
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
 from nerima_core.printing import sheets
-from nerima_core.web.error_handling import refuse_output
+from nerima_core.web.error_handling import redirect_if_facts_changed
 from nerima_core.web.forms import ReasonForm
 from nerima_core.web.service_views import ServiceFormView
 from nerima_core.web.sheets import sheet_html, sheet_pdf
@@ -48,7 +48,7 @@ def view_councilletter(request: SignedInRequest, pk: int) -> HttpResponse:
         "mark": kinds.get(letter.PAPER_KIND).marks([pk]).get(pk, ""),
         "is_online": queries.published().filter(pk=pk).exists(),
         "may": rules.allowed(request.user, _ACTIONS, letter),
-        "flagged_files": flagged([letter.upload]),
+        "flagged_files": flagged_files([letter.upload]),
     }
     if rules.may(request.user, issuance.ACTION):
         context["steps"] = letter_steps(letter)
@@ -63,7 +63,9 @@ def view_councilletter(request: SignedInRequest, pk: int) -> HttpResponse:
 @require_GET
 def print_council_letter(request: SignedInRequest, pk: int) -> HttpResponse:
     letter = rules.find(_LETTERS, request.user, "print_council_letter", pk=pk)
-    return _refusal(request, letter) or sheet_pdf(request, letter.sheet_code, letter, f"{letter.sheet_code}-{pk}")
+    return _response_if_outdated(request, letter) or sheet_pdf(
+        request, letter.sheet_code, letter, f"{letter.sheet_code}-{pk}"
+    )
 
 
 @require_GET
@@ -71,12 +73,12 @@ def export_council_letter(request: SignedInRequest, pk: int) -> HttpResponse:
     letter = rules.find(_LETTERS, request.user, "export_council_letter", pk=pk)
     if letter.upload is not None:
         return htmx_redirect(request, "print_council_letter", pk=pk)
-    return _refusal(request, letter) or sheet_word(letter.sheet_code, letter, str(letter))
+    return _response_if_outdated(request, letter) or sheet_word(letter.sheet_code, letter, str(letter))
 
 
-def _refusal(request: SignedInRequest, letter: CouncilLetter) -> HttpResponse | None:
+def _response_if_outdated(request: SignedInRequest, letter: CouncilLetter) -> HttpResponse | None:
     changes = ApprovalState.of(kinds.get(letter.PAPER_KIND), letter).changes
-    return refuse_output(request, changes, letter.get_absolute_url())
+    return redirect_if_facts_changed(request, changes, letter.get_absolute_url())
 
 
 class DraftConsultationLetterView(MeetingPartMixin, MeetingFormView):
@@ -90,7 +92,7 @@ class DraftConsultationLetterView(MeetingPartMixin, MeetingFormView):
 
     @cached_property
     def warning(self) -> str:
-        return blockers.to_drafting(self.object, self.kind)
+        return blockers.drafting_blocker(self.object, self.kind)
 
     def form_options(self) -> dict[str, object]:
         return {"kind": self.kind, "organ": letter_texts.proposed_organ(self.object), "day": self.today}
@@ -143,7 +145,7 @@ class LetterPreviewView(LetterFormView):
         return {
             "letter": letter,
             "fragment": sheet_html(letter.sheet_code, letter),
-            "flagged_files": flagged([letter.upload]),
+            "flagged_files": flagged_files([letter.upload]),
             "may": rules.allowed(self.user, _ACTIONS, letter),
             "member_names": blockers.member_names(letter),
         }
@@ -231,7 +233,7 @@ class PublishOpinionView(LetterPreviewView):
 
     @cached_property
     def warning(self) -> str:
-        return blockers.to_publication(self.object)
+        return blockers.publication_blocker(self.object)
 
     def get_success_message(self, result: OpinionPublication) -> str:
         return f"答申書を公開しました{pending_note('public_opinion', result.key)}。"

@@ -14,17 +14,17 @@ Item = dict[str, Any]
 
 def agenda_difference(meeting: Meeting) -> str:
     """Return a message describing how the agenda has changed since the last convocation, or "" if it has not."""
-    told, now = _told_and_present(meeting)
+    told, now = _issued_and_current_items(meeting)
     if {item["pk"] for item in told} != {item["pk"] for item in now}:
         return "発出後に議題が追加または削除されました。"
     if list(map(_place, told)) != list(map(_place, now)):
         return "発出後に議題の順序が変更されました。通知の順序や番号と異なります。"
-    if list(map(_wording, told)) != list(map(_wording, now)):
+    if list(map(_printed_values, told)) != list(map(_printed_values, now)):
         return "発出後に議題の件名、区分の見出しまたは公開の別が変更されました。"
     return ""
 
 
-def _told_and_present(meeting: Meeting) -> tuple[list[Item], list[Item]]:
+def _issued_and_current_items(meeting: Meeting) -> tuple[list[Item], list[Item]]:
     """Return the agenda items as of the last convocation's issue, and the current agenda items.
 
     Uses one query, reading the earlier state from the audit trail.
@@ -53,7 +53,7 @@ def _place(item: Item) -> tuple[int, int]:
     return item["block"], item["pk"]
 
 
-def _wording(item: Item) -> tuple[object, ...]:
+def _printed_values(item: Item) -> tuple[object, ...]:
     """Return the values that determine how an agenda item is printed in the convocation.
 
     Only the presence of a point (論点) affects the printed title, not its text.

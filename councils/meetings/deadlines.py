@@ -74,7 +74,7 @@ def review_deadline() -> dict[str, Subquery]:
     return {"review_papers_due_on": Subquery(fitting.values("papers_due_on")[:1])}
 
 
-def awaited_meeting(user: User, proposal: Proposal) -> SafeString:
+def expected_meeting_html(user: User, proposal: Proposal) -> SafeString:
     """Return the HTML naming the meeting at which an accepted proposal is expected, or "" if none is to be shown."""
     if proposal.status != Status.ACCEPTED or not rules.may(user, "view_agenda"):
         return SafeString()

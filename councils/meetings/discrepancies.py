@@ -19,10 +19,10 @@ def discrepancies(meeting: Meeting) -> list[str]:
         found.append(f"{_named(items)}の結果が取り消されたままです。「当日」で、正しい結果を記録してください。")
     if items := without_quorum(meeting):
         found.append(quorum_words(items))
-    return found + of_minutes(meeting)
+    return found + minutes_discrepancies(meeting)
 
 
-def of_minutes(meeting: Meeting) -> list[str]:
+def minutes_discrepancies(meeting: Meeting) -> list[str]:
     """Return a warning, in a list, if results changed after the minutes (会議要録) were finalized; otherwise `[]`."""
     items = changed_since_minutes(meeting)
     return [f"会議要録の確定後に、{_named(items)}の結果が変更されました。会議要録の訂正が必要です。"] if items else []
@@ -65,14 +65,14 @@ def changed_since_minutes(meeting: Meeting) -> list[AgendaItem]:
         return []
     then, now = {}, {}
     for row in Outcome.history.filter(item__meeting=meeting).select_related("vote").order_by("history_id"):
-        now[row.item_id] = _substance(row)
+        now[row.item_id] = _outcome_content(row)
         if row.history_date <= settled_at:
             then[row.item_id] = now[row.item_id]
     changed = [key for key in now if now[key] != then.get(key)]
     return list(AgendaItem.objects.filter(pk__in=changed))
 
 
-def _substance(row: Any) -> tuple[Any, ...] | None:
+def _outcome_content(row: Any) -> tuple[Any, ...] | None:
     """Return the parts of an outcome's history row that the minutes state, or None if the outcome was undone."""
     vote = row.vote and (row.vote.method, row.vote.extent, row.vote.in_favour, row.vote.against)
     return None if row.is_undone else (row.result, row.conditions, row.opinion, row.dissent, vote)

@@ -55,7 +55,7 @@ def letter_cells(
     for line in lines:
         letter = letters.get(line.item.consultation_id)
         if letter is not None:
-            cells[line.item.pk] = _begun(letter) if may_write else LetterCell(letter)
+            cells[line.item.pk] = _existing_letter_cell(letter) if may_write else LetterCell(letter)
         elif queries.has_letters(line.item):
             cells[line.item.pk] = LetterCell(step=_first_step(meeting, line, kind, today) if may_write else None)
     return cells
@@ -74,7 +74,7 @@ def _first_step(meeting: Meeting, line: Line, kind: LetterKind, today: date) -> 
     return Step(f"{kind.label}（{line.item.consultation}）", optional=not is_owed, button=button)
 
 
-def _begun(letter: CouncilLetter) -> LetterCell:
+def _existing_letter_cell(letter: CouncilLetter) -> LetterCell:
     steps = letter_steps(letter, with_publication=letter.stage == Status.SENT)
     step = current_step(steps)
     if steps and steps[0].is_open and (step is None or not letter.is_draft):

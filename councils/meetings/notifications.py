@@ -20,7 +20,7 @@ from nerima_core.organization.permissions.grants import DEPARTMENT, STAFF
 
 _TASK_LENGTH = 60
 # Replaces the details of a closed-session item, because notifications are also sent by email.
-ON_THE_PAGE = "閉会後に会議のページで確認してください。"
+SEE_MEETING_PAGE = "閉会後に会議のページで確認してください。"
 
 
 def reviewers(actor: Actor) -> list[User]:
@@ -84,7 +84,7 @@ def request_answer(row: FollowUp, actor: Actor) -> None:
         tell(user, text, row.get_absolute_url(), [("follow_ups", row)])
 
 
-def tell_departments(
+def notify_departments(
     meeting: Meeting, words: str, actor: Actor, also: Iterable[AgendaItem] = (), page: str = "view_meeting"
 ) -> None:
     """Notify the staff of the departments that own a proposal on the meeting's agenda or present an item.
@@ -99,25 +99,27 @@ def tell_departments(
         tell(user, about(mailable(str(meeting)), words), reverse(page, args=[meeting.pk]))
 
 
-def tell_result(outcome: Outcome, actor: Actor) -> None:
+def notify_result(outcome: Outcome, actor: Actor) -> None:
     """Notify the presenting departments of an agenda item's result."""
     if outcome.item.is_closed:
-        _tell_presenters(outcome.item, mailable(f"の結果が記録されました。結果と付帯意見は、{ON_THE_PAGE}"), actor)
+        _notify_presenters(
+            outcome.item, mailable(f"の結果が記録されました。結果と付帯意見は、{SEE_MEETING_PAGE}"), actor
+        )
         return
     words = f"の結果は、「{outcome.phrase}」です。"
     if outcome.conditions:
         words += f"付された条件：{outcome.conditions}　"
     if outcome.opinion:
         words += f"付帯意見：{outcome.opinion}"
-    _tell_presenters(outcome.item, mailable(words.strip(), in_mail="の結果が記録されました。"), actor)
+    _notify_presenters(outcome.item, mailable(words.strip(), in_mail="の結果が記録されました。"), actor)
 
 
-def tell_undo(item: AgendaItem, reason: str, actor: Actor) -> None:
+def notify_result_undone(item: AgendaItem, reason: str, actor: Actor) -> None:
     why = "" if item.is_closed else f"理由：{reason}"
-    _tell_presenters(item, with_note("の結果が取り消されました。", why), actor)
+    _notify_presenters(item, with_note("の結果が取り消されました。", why), actor)
 
 
-def _tell_presenters(item: AgendaItem, words: str, actor: Actor) -> None:
+def _notify_presenters(item: AgendaItem, words: str, actor: Actor) -> None:
     """Notify the staff of the departments presenting the item; for a closed session, only those who may read it."""
     if isinstance(actor, SystemActor):
         return
@@ -134,7 +136,7 @@ def _staff_of(departments: Iterable[Department]) -> set[User]:
     return {user for department in departments for user in holders(STAFF, timezone.localdate(), department)}
 
 
-def tell_secretariat(item: AgendaItem, words: str, actor: Actor) -> None:
+def notify_secretariat(item: AgendaItem, words: str, actor: Actor) -> None:
     """Notify the secretariat of a change to an agenda item. `words` follows the item's name in the message."""
     text = about(_name_of(item), mailable(words))
     for user in _others(holders([Role.SECRETARIAT], timezone.localdate()), actor):

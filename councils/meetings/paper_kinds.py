@@ -33,7 +33,7 @@ from nerima_core.organization.municipality import organ_name, signature
 from nerima_core.printing import sheets
 
 _AHEAD = (MeetingStatus.PREPARING, MeetingStatus.CONVENED)
-_TOLD = {
+_ANNOUNCED_FIELDS = {
     "told_day": "held_on",
     "told_time": "starts_at",
     "told_place": "place",
@@ -126,7 +126,7 @@ class Convocations(PaperKind):
         The meeting's to-do prompts for a new convocation.
         """
         is_moved = Q()
-        for told, now in _TOLD.items():
+        for told, now in _ANNOUNCED_FIELDS.items():
             # A negated equality would also match rows where both values are null.
             is_moved |= Q(**{f"convocation__{told}__lt": F(now)}) | Q(**{f"convocation__{told}__gt": F(now)})
         is_approved = Q(status=Status.DRAFT, approval=Approval.APPROVED)

@@ -59,7 +59,7 @@ def waiting_matters(meeting: Meeting, actor: Actor, day: date) -> list[WaitingMa
         WaitingMatter(carried_key(item.pk), item.title, item, detail=f"{item.presenter}　持越し")
         for item in carried_over(meeting)
     ]
-    others = [_other(matter, meeting) for matter in matters.waiting_for(meeting, day)]
+    others = [_other(matter, meeting) for matter in matters.pending_matters_for(meeting, day)]
     return [*carried, *_proposals(meeting, actor), *others]
 
 

@@ -7,7 +7,7 @@ from django.db.models import Subquery
 from nerima_core.history.models import TrackedModel
 
 
-def typed_before(row: TrackedModel, undo: str, *names: str) -> dict[str, Any]:
+def values_before_undo(row: TrackedModel, undo: str, *names: str) -> dict[str, Any]:
     """Return the fields `names` as they were before the action `undo` last wrote the row; `{}` if it never did."""
     history = row.history.order_by("-history_id")  # type: ignore[attr-defined]
     undone = history.filter(action=undo).values("history_id")[:1]

@@ -28,11 +28,11 @@ from nerima_core.common.publication import pending_note
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.models import LAPSED, Approval, Dispatch, Mode, Status, approval_mode
-from nerima_core.dispatches.steps import UNDER_WAY, awaits_request, paper_step, request_step
+from nerima_core.dispatches.steps import UNDER_WAY, awaits_request, paper_step, with_approval_request_button
 from nerima_core.notices.models import JobState
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
-from nerima_core.printing.letterhead import unset_contact
+from nerima_core.printing.letterhead import missing_contact_details
 from nerima_core.web.blockers import Blocker
 from nerima_core.web.steps import Button, Step, StepLink
 
@@ -126,11 +126,11 @@ class MeetingSteps:
             step = Step(_NOTICE, note="開会の時刻または場所が未入力です。", links=links, button=button)
             return self._notice_at("作成", step)
         note = f"議題{len(self.lines)}件を通知します。"
-        if unset := unset_contact():
+        if unset := missing_contact_details():
             note += f"自治体の{unset}が未設定のため、問合せ先に入りません。管理者に設定を依頼してください。"
         step = Step(_NOTICE, note=note, button=self._button("convene_meeting", "開催通知を発出"))
         if awaits_request(convening.PAPER_KIND, meeting):
-            return self._notice_at("決裁", replace(request_step(step, url), links=links), "outgoing")
+            return self._notice_at("決裁", replace(with_approval_request_button(step, url), links=links), "outgoing")
         if approval_mode() == Mode.NONE:
             return self._notice_at("発出", replace(step, links=links), "outgoing")
         return self._notice_at("決裁", step)
@@ -144,7 +144,9 @@ class MeetingSteps:
         is_unchanged = not kinds.of(dispatch).changes(self.meeting, dispatch)
         if dispatch.stage == LAPSED and is_unchanged and awaits_request(convening.PAPER_KIND, self.meeting):
             number = dispatch.options.get("document_number", "")
-            again = request_step(step, self._url("convene_meeting"), "開催通知の決裁依頼", document_number=number)
+            again = with_approval_request_button(
+                step, self._url("convene_meeting"), "開催通知の決裁依頼", document_number=number
+            )
             return self._notice_at("決裁", again)
         if dispatch.stage == Approval.APPROVED and is_unchanged:
             return self._notice_at("発出", replace(step, note=""), "outgoing")
@@ -224,13 +226,13 @@ class MeetingSteps:
             return Card(replace(step, unneeded=True, note="このシステムでは作成していません。"))
         if obstacles := self.packet_obstacles:
             note = obstacles[0].words + (f"（ほか{len(obstacles) - 1}件）" if len(obstacles) > 1 else "")
-            return Card(replace(step, note=note, button=self._remedy(obstacles[0])), gathering)
+            return Card(replace(step, note=note, button=self._fix_button(obstacles[0])), gathering)
         button = self._button("distribute_papers", label, post=True, only_made="1")
         if button is not None and job is not None and job.state == JobState.FAILED:
             return Card(replace(step, note=f"作成できませんでした。{job.message}", button=button), settling, "retry")
         return Card(replace(step, note=explanation, button=button), settling)
 
-    def _remedy(self, obstacle: Blocker) -> Button | None:
+    def _fix_button(self, obstacle: Blocker) -> Button | None:
         if obstacle.action == "number_file_papers":
             return self._button("number_file_papers", "資料番号を付番", post=True)
         if obstacle.url == self._url("view_agenda"):

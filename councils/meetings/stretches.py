@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable
 from datetime import time
 
-from nerima_core.common.formfields import asked_back, written_half
+from nerima_core.common.formfields import am_prefix, ambiguous_time_message
 
 Stretch = tuple[time | None, time | None]
 
@@ -42,10 +42,10 @@ def _clock(half: str | None, hour: str | None, minute: str | None) -> time | Non
     if int(hour) > (12 if half else 23) or int(minute or 0) > 59:
         raise ValueError(f"「{half or ''}{hour}:{minute or '00'}」は時刻ではありません。")
     at = time(int(hour) % 12 + 12 if half == "午後" else int(hour) % 12 if half else int(hour), int(minute or 0))
-    if question := asked_back(half, at):
+    if question := ambiguous_time_message(half, at):
         raise ValueError(question)
     return at
 
 
 def _written(at: time | None, particle: str) -> str:
-    return f"{written_half(at)}{at:%H:%M}{particle}" if at else ""
+    return f"{am_prefix(at)}{at:%H:%M}{particle}" if at else ""

@@ -52,11 +52,11 @@ class _Preparation(TypedDict):
     bare: int
 
 
-def keepers(day: date, roles: Sequence[Role] = (Role.SECRETARIAT,)) -> QuerySet:
+def active_assignments(day: date, roles: Sequence[Role] = (Role.SECRETARIAT,)) -> QuerySet:
     return Assignment.objects.as_of(day).filter(in_service("user__"), role__in=roles)
 
 
-class Secretariats(TaskSource):
+class SecretariatTaskSource(TaskSource):
     """Base class for the council secretariat's to-dos.
 
     They count as the privacy office's own only while no secretariat user can handle them.
@@ -70,7 +70,7 @@ class Secretariats(TaskSource):
 
     def staff(self) -> QuerySet:
         """Return the role assignments of the users who could take a to-do's next step."""
-        return keepers(self.day)
+        return active_assignments(self.day)
 
     def meetings_ahead(self) -> list[Meeting]:
         return self.shared("councils.meetings_ahead", lambda: list(deadlines.meetings_ahead()))
@@ -87,7 +87,7 @@ class Secretariats(TaskSource):
 
 
 @register
-class MeetingsAhead(Secretariats):
+class MeetingsAhead(SecretariatTaskSource):
     """To-dos for upcoming meetings, and for past ones that still need to be opened, closed or cancelled."""
 
     code = "meetings"

@@ -17,7 +17,7 @@ from nerima_core.organization.edit_effects import on_referring_rows
 _NAMED = 5  # The maximum number of meetings named in one message.
 
 
-def on_closed_meetings(stored: Model | None, row: Model) -> list[str]:
+def effects_on_closed_meetings(stored: Model | None, row: Model) -> list[str]:
     """Return descriptions of the closed meetings that saving the council master-data row `row` would change.
 
     If there are none, falls back to the default `Effects` callback, `on_referring_rows`.

@@ -172,7 +172,7 @@ class MemberResource(RegisterResource):
     def settle(self, draft: Draft) -> None:
         """Convert the draft's alternative columns to the standard ones, and fill in the body and term of a new row."""
         values = draft.values
-        self._settle_name(draft)
+        self._normalize_name(draft)
         for name, day in zip(("starts_on", "ends_on"), values.pop("period", (None, None)), strict=True):
             if day and not values.get(name):
                 values[name] = day
@@ -186,9 +186,9 @@ class MemberResource(RegisterResource):
             if not values.get(name):
                 values.pop(name, None)
         if draft.is_new:
-            self._settle_place(draft)
+            self._fill_body_and_term(draft)
 
-    def _settle_name(self, draft: Draft) -> None:
+    def _normalize_name(self, draft: Draft) -> None:
         values, printed = draft.values, read_name(self.row["氏名"])
         if given := values.pop("given_name", ""):
             values["name"] = f"{values['name']}\u3000{given}"
@@ -213,7 +213,7 @@ class MemberResource(RegisterResource):
             words = f"氏名にある「{printed.post}」と異なります。役職の列の値でよいか確認してください。"
             draft.questions.append(Question("役職", words, is_risky=True))
 
-    def _settle_place(self, draft: Draft) -> None:
+    def _fill_body_and_term(self, draft: Draft) -> None:
         values = draft.values
         if "body" not in values and len(self.bodies) == 1:
             values["body"] = self.bodies[0]
@@ -235,12 +235,12 @@ class MemberResource(RegisterResource):
 
     def faults_of(self, draft: Draft) -> Faults:
         """Validate one imported appointment on its own, as the member forms would, and return its errors by column."""
-        if faults := self._place_faults(draft):
+        if faults := self._body_and_term_errors(draft):
             return faults
         row = self._roster_row(draft)
-        if faults := self._term_faults(draft, row.seat.term) or _field_faults(row):
+        if faults := self._term_errors(draft, row.seat.term) or _field_errors(row):
             return faults
-        if faults := _day_faults(row):
+        if faults := _date_errors(row):
             return faults
         try:
             require_seat_on(row.seat, self.attended[row.seat.pk])
@@ -253,7 +253,7 @@ class MemberResource(RegisterResource):
         self.rows[draft.line] = row
         return {}
 
-    def _place_faults(self, draft: Draft) -> Faults:
+    def _body_and_term_errors(self, draft: Draft) -> Faults:
         body = draft.target("body")
         if not draft.target("name"):
             return {"name": ["氏名を入力してください。"]}
@@ -273,7 +273,7 @@ class MemberResource(RegisterResource):
             return {"term": [f"どの期の委員か分かりません（{names}）。期か、解嘱の日を入力してください。"]}
         return {}
 
-    def _term_faults(self, draft: Draft, term: Term | None) -> Faults:
+    def _term_errors(self, draft: Draft, term: Term | None) -> Faults:
         if term is None:
             return {}
         if term.starts_on and term.ends_on and term.ends_on < term.starts_on:
@@ -347,18 +347,22 @@ class MemberResource(RegisterResource):
             if draft.outcome == Outcome.WRONG or (row := self.rows.get(draft.line)) is None:
                 continue
             member = row.seat.member
-            draft.faults += self._name_faults(row.seat, namesakes[member.body_id, member.surname])
-            draft.faults += _office_faults(row, officers[member.body_id])
+            draft.faults += self._name_errors(row.seat, namesakes[member.body_id, member.surname])
+            draft.faults += _office_errors(row, officers[member.body_id])
             if not draft.faults:
                 enter(row.seat, row.offices)
 
     def twins_asked(self) -> plausibility_questions.Asked:
         """Yield questions about names and categories that nearly match existing ones, including past members' names."""
         known = [(pk, _state(seat, {})["name"]) for pk, seats in self.by_body.items() for seat in seats]
-        yield from plausibility_questions.of_twins_within("body", self.drafts, self.fields["name"], known, name_key)
-        yield from plausibility_questions.of_twins(self.drafts, self.fields["category"], self.names.values())
+        yield from plausibility_questions.near_duplicate_questions_by_owner(
+            "body", self.drafts, self.fields["name"], known, name_key
+        )
+        yield from plausibility_questions.near_duplicate_questions(
+            self.drafts, self.fields["category"], self.names.values()
+        )
 
-    def _name_faults(self, seat: Appointment, namesakes: list[Appointment]) -> list[Fault]:
+    def _name_errors(self, seat: Appointment, namesakes: list[Appointment]) -> list[Fault]:
         member = seat.member
         if member.pk and self.members.get(_member_key(member), member).pk != member.pk:
             return [Fault("氏名", str(member), "同じ氏名の委員が既にいます。同姓の区別を入力してください。")]
@@ -408,7 +412,7 @@ def _member_key(member: Member) -> tuple[int, str, str]:
     return member.body_id, name_key(member.surname + member.given_name), name_key(member.distinction)
 
 
-def _field_faults(row: RosterRow) -> Faults:
+def _field_errors(row: RosterRow) -> Faults:
     """Return the field validation errors, such as overlong text, of the row's member, appointment and category."""
     faults: Faults = {}
     for entry in filter(None, (row.seat.member, row.seat, row.category)):
@@ -420,7 +424,7 @@ def _field_faults(row: RosterRow) -> Faults:
     return faults
 
 
-def _day_faults(row: RosterRow) -> Faults:
+def _date_errors(row: RosterRow) -> Faults:
     seat, term = row.seat, row.seat.term
     if seat.starts_on and seat.ends_on and seat.ends_on < seat.starts_on:
         return {"ends_on": ["解嘱の日は、委嘱の日より前にはできません。"]}
@@ -434,7 +438,7 @@ def _day_faults(row: RosterRow) -> Faults:
     return {}
 
 
-def _office_faults(row: RosterRow, officers: list[tuple[Appointment, OfficeHolding]]) -> list[Fault]:
+def _office_errors(row: RosterRow, officers: list[tuple[Appointment, OfficeHolding]]) -> list[Fault]:
     """Return an error if an office would have two holders at once, or one member would hold both offices.
 
     Mirrors `OfficeHolding.clean`.

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from councils.meetings.services.attendance import office_holders
 from councils.minutes.attendee_suggestions import titles_in
 from councils.minutes.drafting import ward_side_of
-from councils.minutes.importing.datatypes import NOBODY, Name
+from councils.minutes.importing.datatypes import SUMMARY_LABEL, Name
 from councils.minutes.importing.speakers import Speakers
 from councils.models import Meeting, Minutes, Office, Utterance
 
@@ -26,6 +26,6 @@ def absentees(minutes: Minutes, rows: Iterable[Utterance]) -> list[str]:
     labels = dict.fromkeys(label for row in rows for label in titles_in(row.speaker))
     if meeting.is_written or not labels:
         return []
-    present = speakers_of(meeting, [NOBODY, *titles_in(minutes.ward_side)])
+    present = speakers_of(meeting, [SUMMARY_LABEL, *titles_in(minutes.ward_side)])
     away = [Office(office).label for office, row in office_holders(meeting).items() if row.came is False]
     return [label for label in labels if label in away or not present.knows(label)]

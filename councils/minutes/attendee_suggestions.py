@@ -7,7 +7,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable
 from datetime import date
 
-from councils.agenda.presenters import acting_for, presenters_by_item
+from councils.agenda.presenters import presenters_by_item, presenting_departments
 from councils.models import AgendaItem, Meeting
 
 
@@ -15,11 +15,13 @@ def heads_of(items: Iterable[AgendaItem], day: date) -> dict[int, dict[str, str]
     """Return a dict from agenda item id to {presenting department's name on `day`: its head's title}."""
     found: dict[int, dict[str, str]] = defaultdict(dict)
     for key, presenters in presenters_by_item(items).items():
-        found[key] = {acting.name: _head(acting.name, acting.head_title) for acting in acting_for(presenters, day)}
+        found[key] = {
+            acting.name: _head(acting.name, acting.head_title) for acting in presenting_departments(presenters, day)
+        }
     return found
 
 
-def regulars_of(meeting: Meeting) -> list[str]:
+def regular_attendees(meeting: Meeting) -> list[str]:
     """Return the job titles of the staff at the body's previous meeting, except those who came to present an item.
 
     The head of the secretariat is included even after presenting an item.

@@ -11,7 +11,7 @@ from councils.models import AgendaItem, Minutes, MinutesStatus
 from councils.models.minutes import LineKind
 from nerima_core.history.fact_snapshots import ChangedFact
 
-_TYPING = ("edit_minutes", "abandon_minutes_correction")
+_MANUAL_EDIT_ACTIONS = ("edit_minutes", "abandon_minutes_correction")
 
 
 def outdated_headings(minutes: Minutes) -> dict[str, str]:
@@ -26,13 +26,13 @@ def outdated_headings(minutes: Minutes) -> dict[str, str]:
     may_be_emptied = minutes.follows_record and not minutes.settled_on
     for name, now in headings_of(minutes.meeting, in_detail=minutes.follows_record).items():
         writes = [row.action for last, row in pairwise(trail) if getattr(last, name) != getattr(row, name)]
-        is_typed = writes and writes[-1] in _TYPING
+        is_typed = writes and writes[-1] in _MANUAL_EDIT_ACTIONS
         if (now or may_be_emptied) and now != getattr(minutes, name) and not is_typed:
             found[name] = now
     return found
 
 
-def following_headings(minutes: Minutes) -> dict[str, str]:
+def live_headings(minutes: Minutes) -> dict[str, str]:
     """Return the current header values that draft minutes show instead of their stored ones; `{}` once finalized."""
     return {} if minutes.settled_on else outdated_headings(minutes)
 

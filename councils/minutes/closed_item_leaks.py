@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 
 from django.db.models import Exists, OuterRef
 
-from councils.minutes.ordering import agenda_lines, arranged
+from councils.minutes.ordering import agenda_lines, ordered_utterances
 from councils.models import AgendaItem, Method, Minutes, MinutesStatus, Outcome
 from councils.models.minutes import HEADINGS
 from nerima_core.common.text import name_key
@@ -94,7 +94,7 @@ def _public_texts(minutes: Minutes) -> Iterator[str]:
         item = line.item
         yield item.block.heading
         yield from (item.title, item.presenter) if item.is_public else (item.public_title,)
-    for row in arranged(minutes, lines):
+    for row in ordered_utterances(minutes, lines):
         if row.item is None or row.item.is_public:
             yield from (row.speaker, row.text)
 

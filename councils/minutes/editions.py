@@ -86,7 +86,7 @@ def snapshot(minutes: Minutes) -> dict[str, Any]:
     }
 
 
-def day_of(correction: MinutesCorrection, name: str) -> date:
+def date_before_correction(correction: MinutesCorrection, name: str) -> date:
     """Return the minutes' date field `name` (`settled_on` or `published_on`) as it was before the correction."""
     return date.fromisoformat(correction.before[name])
 
@@ -99,7 +99,7 @@ def changes(correction: MinutesCorrection) -> list[Difference]:
     old, new = ({one["id"]: one for one in state["said"]} for state in (before, now))
     titles = dict(correction.minutes.meeting.items.values_list("pk", "title"))
     for pk in new | old:
-        found.append(Difference("発言", _words(old.get(pk)), _words(new.get(pk))))
+        found.append(Difference("発言", _utterance_text(old.get(pk)), _utterance_text(new.get(pk))))
         if pk in old and pk in new and old[pk]["item_id"] != new[pk]["item_id"]:
             was, becomes = (titles.get(state[pk]["item_id"], "議題なし") for state in (old, new))
             found.append(Difference(f"「{new[pk]['text'][:20]}」の議題", was, becomes))
@@ -108,7 +108,7 @@ def changes(correction: MinutesCorrection) -> list[Difference]:
     return [one for one in found if one.before != one.after]
 
 
-def _words(said: dict[str, Any] | None) -> str:
+def _utterance_text(said: dict[str, Any] | None) -> str:
     if not said:
         return ""
     return f"（{said['speaker']}）{said['text']}" if said["speaker"] else str(said["text"])

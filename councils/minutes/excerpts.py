@@ -5,7 +5,7 @@ from django.utils.safestring import SafeString
 
 from councils.minutes import confidentiality
 from councils.minutes import sheets as minutes_sheet
-from councils.minutes.ordering import arranged
+from councils.minutes.ordering import ordered_utterances
 from councils.models import Minutes
 from nerima_core.organization.models import User
 from nerima_core.printing import sheets
@@ -23,7 +23,7 @@ def excerpt_for(minutes: Minutes, user: User) -> SafeString | None:
     hidden = {item.pk: item.public_title for item in items if item.pk in keys}
     if meeting.is_public and not hidden:
         return None
-    rows = arranged(minutes)
+    rows = ordered_utterances(minutes)
     if meeting.is_public:
         said = minutes_sheet.said_without(rows, hidden)
     else:

@@ -34,7 +34,7 @@ def agenda_lines(meeting: Meeting) -> list[Line]:
     return [line for part in agenda.read(meeting) for line in part.lines]
 
 
-def arranged(minutes: Minutes, lines: Sequence[Line] | None = None) -> list[Utterance]:
+def ordered_utterances(minutes: Minutes, lines: Sequence[Line] | None = None) -> list[Utterance]:
     """Return the minutes' utterances in print order.
 
     Until the minutes are finalized, the lines generated from the meeting's record are rebuilt as unsaved objects.
@@ -59,11 +59,11 @@ def arranged(minutes: Minutes, lines: Sequence[Line] | None = None) -> list[Utte
     # What is left was said about items that have since been taken off the agenda, or at the close.
     for rest in (*speech.values(), *between.values()):
         found += rest
-    struck = {words_of(row) for row in stored if row.kind and row.is_removed}
-    return [row for row in found if words_of(row) not in struck]
+    struck = {printed_content(row) for row in stored if row.kind and row.is_removed}
+    return [row for row in found if printed_content(row) not in struck]
 
 
-def words_of(row: Utterance) -> tuple[int | None, str, str, str]:
+def printed_content(row: Utterance) -> tuple[int | None, str, str, str]:
     """Return the utterance's printed content: (item id, kind, speaker, text)."""
     return row.item_id, row.kind, row.speaker, row.text
 

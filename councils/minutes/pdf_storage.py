@@ -17,15 +17,15 @@ def register_printing() -> None:
     jobs.register(KIND, _work, name=NAME, repeatable=True, interactive=True)
 
 
-def keep_pdf(minutes: Minutes, actor: Actor) -> None:
+def store_minutes_pdf(minutes: Minutes, actor: Actor) -> None:
     texts = minutes.utterances.filter(is_removed=False).values_list("text", flat=True)
     if sum(map(len, texts)) <= PRINTED_AT_ONCE or not isinstance(actor, User):
         issued_pdfs.keep(CODE, minutes, actor=actor)
         return
-    with issued_pdfs.printed_later():
+    with issued_pdfs.deferred_rendering():
         paper = issued_pdfs.keep(CODE, minutes, actor=actor)
     jobs.start(KIND, title=NAME, owner=actor, arguments={"paper": paper.pk})
 
 
 def _work(job: Job, progress: Progress, paper: int) -> None:
-    issued_pdfs.print_owed(pk=paper)
+    issued_pdfs.render_outstanding(pk=paper)

@@ -11,9 +11,9 @@ from django.utils.safestring import SafeString
 from councils.agenda import sheets as agenda
 from councils.minutes import editions
 from councils.minutes.attendees import ward_side_without
-from councils.minutes.changes import following_headings
+from councils.minutes.changes import live_headings
 from councils.minutes.drafting import ABSENT
-from councils.minutes.ordering import arranged
+from councils.minutes.ordering import ordered_utterances
 from councils.models import AgendaItem, Minutes, Utterance
 from councils.models.minutes import HEADINGS
 from nerima_core.common.wareki import format_date
@@ -30,7 +30,7 @@ def values(minutes: Minutes) -> Mapping[str, Any]:
 
     A line of the record also has its `kind`. The title of unsettled minutes ends with （案）.
     """
-    rows = arranged(minutes)
+    rows = ordered_utterances(minutes)
     head = head_values(minutes)
     # An item that was taken off the agenda keeps its speech.
     head["is_internal"] |= any(row.item and not row.item.is_public for row in rows)
@@ -40,7 +40,7 @@ def values(minutes: Minutes) -> Mapping[str, Any]:
 def head_values(minutes: Minutes) -> dict[str, Any]:
     """Return all of `values` but what was said."""
     shown = copy(minutes)
-    vars(shown).update(following_headings(minutes))
+    vars(shown).update(live_headings(minutes))
     head = _head(shown)
     has_closed_item = any(item["is_closed"] for part in head["parts"] for item in part["items"])
     head["is_internal"] = has_closed_item or not minutes.meeting.is_public

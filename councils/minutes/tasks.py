@@ -6,7 +6,7 @@ from dataclasses import replace
 from django.db.models import Exists, IntegerField, OuterRef, Q, QuerySet, Subquery
 from django.db.models.functions import Coalesce
 
-from councils.meetings.tasks import Secretariats, keepers
+from councils.meetings.tasks import SecretariatTaskSource, active_assignments
 from councils.minutes.changes import outdated_headings
 from councils.minutes.services.minutes import PAPER_KIND
 from councils.models import (
@@ -35,7 +35,7 @@ _NEXT = {
 
 
 @register
-class MinutesToWrite(Secretariats):
+class MinutesToWrite(SecretariatTaskSource):
     """To-dos for finished meetings whose minutes still need writing or publishing.
 
     The minutes of a non-public meeting are done once they are finalized.
@@ -86,7 +86,7 @@ class MinutesToReview(MinutesToWrite):
         """Return the role assignments of the possible reviewers, excluding the user who requested the review."""
         sent = Minutes.history.filter(meeting=OuterRef(OuterRef("pk")), action="send_minutes").order_by("-history_id")
         sender = Coalesce(Subquery(sent.values("history_user_id")[:1]), 0, output_field=IntegerField())
-        return keepers(self.day, roles).exclude(user=sender)
+        return active_assignments(self.day, roles).exclude(user=sender)
 
     def read(self, rows: QuerySet) -> QuerySet:
         able = self.staff([Role.SECRETARIAT, Role.OFFICE])

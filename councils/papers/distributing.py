@@ -10,7 +10,7 @@ from councils.papers.enclosures import send_enclosures
 from councils.papers.packet import papers_of, print_packet, print_paper
 from councils.papers.packet_digest import contents_digest
 from councils.papers.services import distribute, require_distributable
-from councils.papers.uploads import present_uploads
+from councils.papers.uploads import current_uploads
 from nerima_core.files.gate.inspection_results import current_inspection
 from nerima_core.files.gate.queries import clean_keys
 from nerima_core.files.gate.services import WORKER_SECONDS, inspect_file
@@ -21,7 +21,7 @@ from nerima_core.notices.models import Job
 from nerima_core.notices.progress import Progress
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
-from nerima_core.printing.render_pool import Press
+from nerima_core.printing.render_pool import RenderPool
 
 KIND = "council-packet"
 
@@ -38,7 +38,7 @@ def _is_interactive(job: Job) -> bool:
 
 def _unexamined(meeting: Meeting, paper: int | None) -> list[StoredFile]:
     papers = [candidate for candidate in meeting.papers.filter(is_removed=False) if paper in (None, candidate.pk)]
-    uploads = present_uploads(papers)
+    uploads = current_uploads(papers)
     return [stored for stored in uploads.exclude(pk__in=clean_keys(uploads)) if current_inspection(stored) is None]
 
 
@@ -106,7 +106,7 @@ def work(
         jobs.go_on(job)
     if paper is None:
         source = contents_digest(row)  # first, so that an edit during the printing makes the packet out of date
-        with Press() as press:
+        with RenderPool() as press:
             content = print_packet(row, today, allow_missing, press=press, step=step)
     else:
         one = next((each for each in papers_of(row) if each.pk == paper), None)

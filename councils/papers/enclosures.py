@@ -20,7 +20,7 @@ from nerima_core.history.write_context import SYSTEM, Actor
 from nerima_core.organization import rules
 
 
-def join_incident_report(item: AgendaItem, *, actor: Actor) -> None:
+def attach_incident_report(item: AgendaItem, *, actor: Actor) -> None:
     """Add the incident's latest issued council report as the agenda item's paper, if the item has no paper yet."""
     if item.incident_id is None or item.papers.filter(is_removed=False).exists():
         return
@@ -31,7 +31,7 @@ def join_incident_report(item: AgendaItem, *, actor: Actor) -> None:
         add_paper(item, title=item.title, content=content, file_name=report.file.name, is_ready=True, actor=actor)
 
 
-def follow_issued_reports(rows: Sequence[Statement], **kwargs: object) -> None:
+def attach_issued_reports(rows: Sequence[Statement], **kwargs: object) -> None:
     """Add each newly issued incident report as the paper of the incident's upcoming agenda items that have none.
 
     Receives the `rows_written` signal.
@@ -40,7 +40,7 @@ def follow_issued_reports(rows: Sequence[Statement], **kwargs: object) -> None:
         if report.kind == StatementKind.COUNCIL_REPORT and report.file_id is not None:
             items = AgendaItem.objects.filter(incident=report.incident_id, is_removed=False)
             for item in items.filter(meeting__status__in=UNDER_WAY).exclude(outcome__is_undone=False):
-                join_incident_report(item, actor=SYSTEM)
+                attach_incident_report(item, actor=SYSTEM)
 
 
 def send_enclosures(packet: Distribution, *, on: date, actor: Actor) -> None:

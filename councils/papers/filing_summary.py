@@ -57,7 +57,7 @@ def _facts(record: RecordVersion, paper: MeetingPaper) -> str:
         "相手方": getattr(record, "partner_name", ""),
         "情報を提供する課": getattr(record, "providing_department_name", ""),
         "目的": record.purpose,
-        f"{record.event}の時期": _time(record),
+        f"{record.event}の時期": _effective_date_text(record),
         f"{record.event}の理由": reason_of(record),
     }
     is_change = record.is_change and not record.is_end
@@ -124,7 +124,7 @@ def _changed_categories(before: RecordVersion, record: RecordVersion) -> dict[st
     return lines
 
 
-def _time(record: RecordVersion) -> str:
+def _effective_date_text(record: RecordVersion) -> str:
     """Return the record's end, start or change date as its sheet prints it, which may be only a month."""
     if record.ends_on is not None:
         return f"{format_date(record.ends_on)}まで"

@@ -118,7 +118,11 @@ class AddPaperForm(ProjectForm):
         self.fields["report"].queryset = (
             matters.unreplaced(reports).select_related("file").order_by("-issued_on", "-pk")
         )
-        held = [one for one in matters.waiting(today, also_listed=True) if one.code in ("annual-report", "assessment")]
+        held = [
+            one
+            for one in matters.pending_matters(today, also_listed=True)
+            if one.code in ("annual-report", "assessment")
+        ]
         offer_matters(self, "matter", held, "選択しない")
         has_choices = {"report": self.fields["report"].queryset.exists(), "matter": held}
         if item := parse_pk(self.initial.get("item", "")):

@@ -17,7 +17,7 @@ from councils.models import AgendaItem, Attendance, Meeting, MeetingAttachment, 
 from councils.papers import sheets as meeting_paper
 from councils.papers.filing_summary import has_summary
 from councils.papers.packet_records import remaining_records
-from councils.papers.uploads import present_uploads, with_uploads
+from councils.papers.uploads import current_uploads, with_uploads
 from nerima_core.files.gate.queries import clean_keys
 from nerima_core.files.gate.services import outgoing_content
 from nerima_core.history.errors import DomainError
@@ -26,7 +26,7 @@ from nerima_core.printing.models import SheetLayout
 from nerima_core.printing.packet_binding import Section, bind
 from nerima_core.printing.pdf_cache import render
 from nerima_core.printing.pdf_concatenation import PdfPart
-from nerima_core.printing.render_pool import Press
+from nerima_core.printing.render_pool import RenderPool
 from registry.records.models import RecordVersion
 from registry.records.papers.packet import Render, packet_parts, record_parts
 
@@ -59,7 +59,7 @@ def print_packet(
     allow_missing: bool,
     *,
     member: Attendance | None = None,
-    press: Press | None = None,
+    press: RenderPool | None = None,
     step: Step = lambda done, total: None,
 ) -> bytes:
     """資料一式の印刷; `member`: the copy of one member; `step` is told after each paper.
@@ -78,7 +78,7 @@ def print_packet(
 def _sections(meeting: Meeting, run: _Run) -> list[Section]:
     sections = [Section("次第", [_sheet_part(agenda.CODE, meeting, "次第", run)])]
     papers = papers_of(meeting)
-    run.clean_files = clean_keys(present_uploads(with_uploads(papers)))
+    run.clean_files = clean_keys(current_uploads(with_uploads(papers)))
     run.marked = _marked(papers)
     remaining = remaining_records(meeting, papers, run.today)
     bound = [(paper.item, _section(paper, run, remaining.after_paper.get(paper.pk, []))) for paper in papers]

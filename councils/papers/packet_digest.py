@@ -10,8 +10,8 @@ from councils.models import Distribution, Meeting, MeetingPaper, MeetingStatus
 from councils.papers import sheets as meeting_paper
 from councils.papers.packet import papers_of
 from councils.papers.readiness import UNDER_WAY
-from councils.papers.uploads import present_uploads, with_uploads
-from nerima_core.files.gate.queries import flagged
+from councils.papers.uploads import current_uploads, with_uploads
+from nerima_core.files.gate.queries import flagged_files
 from nerima_core.printing import sheets
 from registry.records.models import PaperAttachment
 from registry.records.sheets.kinds import KINDS, LINKAGE
@@ -32,7 +32,7 @@ def contents_digest(meeting: Meeting) -> str:
 
     Nothing is rendered, and no file is read.
     """
-    return _digest(agenda.values(meeting), _behind_agenda(meeting))
+    return _digest(agenda.values(meeting), _contents_after_agenda(meeting))
 
 
 def is_outdated(packet: Distribution) -> bool:
@@ -45,7 +45,7 @@ def is_outdated(packet: Distribution) -> bool:
         return False
     if not meeting.is_public and _was_made_for_observers(packet):
         return True
-    agendas, rest = [agenda.values(meeting)], _behind_agenda(meeting)
+    agendas, rest = [agenda.values(meeting)], _contents_after_agenda(meeting)
     if meeting.status == MeetingStatus.OPEN:  # Opening a meeting that has no start time sets it to the current time.
         agendas.append({**agendas[0], "starts": ""})
     return all(_digest(one, rest) != packet.source_digest for one in agendas)
@@ -64,11 +64,11 @@ def _digest(*contents: object) -> str:
     return sha256(json.dumps(contents, sort_keys=True, default=str).encode()).hexdigest()
 
 
-def _behind_agenda(meeting: Meeting) -> list[object]:
+def _contents_after_agenda(meeting: Meeting) -> list[object]:
     papers = papers_of(meeting)
-    uploads = present_uploads(with_uploads(papers))
+    uploads = current_uploads(with_uploads(papers))
     # Only flagged files affect the digest, so packets with only clean files stay up to date.
-    clearances = sorted((file.stored.digest, file.inspection.handling) for file in flagged(uploads))
+    clearances = sorted((file.stored.digest, file.inspection.handling) for file in flagged_files(uploads))
     return [*map(_paper, papers), _attached_by_departments(papers), *_records(meeting), *clearances]
 
 

@@ -15,7 +15,7 @@ from registry.records.states import Route
 
 
 @dataclass
-class Remaining:
+class RemainingRecords:
     """The records (記録票) that a packet must add because no meeting paper includes them.
 
     `after_paper` maps a paper's id to the records that follow it. `alone` lists those of items with no paper, by item
@@ -26,7 +26,7 @@ class Remaining:
     alone: list[tuple[str, Line, list[RecordVersion]]] = field(default_factory=list)
 
 
-def remaining_records(meeting: Meeting, papers: Sequence[MeetingPaper], today: date) -> Remaining:
+def remaining_records(meeting: Meeting, papers: Sequence[MeetingPaper], today: date) -> RemainingRecords:
     """Return the agenda's records that none of `papers` includes, with their position in the packet.
 
     Each record appears once, although a proposal that is both consulted on and reported is on the agenda twice.
@@ -34,7 +34,7 @@ def remaining_records(meeting: Meeting, papers: Sequence[MeetingPaper], today: d
     lines = [(part, line) for part in agenda.read(meeting) for line in part.lines if line.item.proposal is not None]
     routes = {(line.item.proposal_id, _route(line.item)) for _, line in lines}
     placed = {record for paper in papers for record in _brought_by(paper, today)}
-    found = Remaining()
+    found = RemainingRecords()
     for part, line in lines:
         proposal = line.item.proposal
         route = _route(line.item)

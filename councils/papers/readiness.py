@@ -11,10 +11,10 @@ from councils.agenda.changes import agenda_changes
 from councils.agenda.numbering import rule_of
 from councils.meetings.errors import NoBodyRule
 from councils.models import Consultation, Meeting, MeetingPaper, MeetingStatus
-from councils.papers.uploads import present_uploads
+from councils.papers.uploads import current_uploads
 from nerima_core.common.request_cache import request_cached
 from nerima_core.common.wareki import format_date
-from nerima_core.files.gate.queries import held
+from nerima_core.files.gate.queries import withheld_files
 from nerima_core.files.gate.services import FileHeld
 from nerima_core.history.fact_snapshots import REFRESH, summary
 from nerima_core.web.blockers import Blocker
@@ -61,7 +61,7 @@ def distribution_obstacles(meeting: Meeting, parts: Sequence[Part], paper: Meeti
 def held_files(meeting: Meeting, papers: Sequence[MeetingPaper]) -> Iterator[Blocker]:
     """Yield an obstacle for each upload of `papers` whose concealed content waits for a decision."""
     back = reverse("view_agenda", args=[meeting.pk])
-    for flagged in held(present_uploads(papers)):
+    for flagged in withheld_files(current_uploads(papers)):
         yield Blocker(str(FileHeld(flagged)), f"{flagged.url}?next={back}", action="clear_file")
 
 

@@ -17,7 +17,7 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.locks import lock_and_authorize
-from nerima_core.printing.packet_binding import pages_of
+from nerima_core.printing.packet_binding import count_pages
 
 
 @transaction.atomic
@@ -144,7 +144,7 @@ def distribute(
         paper=paper,
         file=files.store(name, content, actor=actor, purpose=PAPERS),
         distributed_on=timezone.localdate() if is_sent else None,
-        pages=pages_of(content),
+        pages=count_pages(content),
         note=note,
         source_digest=source_digest,
     )

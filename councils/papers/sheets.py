@@ -9,7 +9,7 @@ from councils.papers.dates import in_paper_style
 from councils.papers.filing_summary import summary_text
 from nerima_core.common.wareki import format_date
 from nerima_core.printing.prose.paste_cleanup import clean
-from nerima_core.printing.prose.typesetting import pieces
+from nerima_core.printing.prose.typesetting import typeset_blocks
 from nerima_core.printing.sheets import Sheet
 
 CODE = "meeting-paper"
@@ -38,7 +38,7 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
         "dated": in_paper_style(values.get("dated", "")),
         "senders": values.get("senders", ()),
         "title": values.get("title", ""),
-        "pieces": pieces(clean(values.get("text", ""))),
+        "pieces": typeset_blocks(clean(values.get("text", ""))),
     }
 
 

@@ -7,7 +7,7 @@ from django.db.models import Max, Q, QuerySet
 from django.urls import reverse
 
 from councils.models import Distribution, MeetingAttachment, MeetingPaper
-from nerima_core.files.gate.queries import FlaggedFile, flagged
+from nerima_core.files.gate.queries import FlaggedFile, flagged_files
 from nerima_core.files.gate.sent_uploads import SentUpload
 from nerima_core.files.kinds import FileType
 from nerima_core.files.models import StoredFile
@@ -28,7 +28,7 @@ def with_uploads(papers: Sequence[MeetingPaper]) -> list[MeetingPaper]:
     return [paper for paper in papers if paper.file_id or paper.paper_id or paper.attachments.all()]
 
 
-def present_uploads(papers: Sequence[MeetingPaper]) -> QuerySet[StoredFile]:
+def current_uploads(papers: Sequence[MeetingPaper]) -> QuerySet[StoredFile]:
     """Return the PDFs that printing `papers` would include."""
     attached = MeetingAttachment.objects.filter(paper__in=papers, is_removed=False)
     of_proposals = PaperAttachment.objects.filter(_PRINTED, paper__in=[paper.paper_id for paper in papers])
@@ -47,8 +47,8 @@ def flagged_by_paper(papers: Sequence[MeetingPaper], user: User) -> dict[int, li
 
     Prefetch the papers' attachments.
     """
-    uploads = list(present_uploads(with_uploads(papers)))
-    inspections = {(file.stored.digest, file.stored.purpose): file.inspection for file in flagged(uploads)}
+    uploads = list(current_uploads(with_uploads(papers)))
+    inspections = {(file.stored.digest, file.stored.purpose): file.inspection for file in flagged_files(uploads)}
     files = {
         stored.pk: FlaggedFile(stored, inspections[stored.digest, stored.purpose])
         for stored in uploads

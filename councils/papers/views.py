@@ -12,7 +12,7 @@ from django.utils import timezone
 from django.views.decorators.http import require_GET
 
 from councils.agenda.agenda import read
-from councils.meetings.forms.papers import DistributionDayForm, narrow_to_item, offered_sending_day
+from councils.meetings.forms.papers import DistributionDayForm, default_sending_day, narrow_to_item
 from councils.meetings.services.packet_distribution import record_distribution
 from councils.meetings.services.paper_numbers import renumber_papers
 from councils.meetings.services.pending_items import add_missing_filing_papers
@@ -198,7 +198,7 @@ class RecordDistributionView(MeetingPartMixin, MeetingFormView):
     success_message = "送付を登録しました。"
 
     def get_initial(self) -> dict[str, Any]:
-        return {"distributed_on": self.object.distributed_on or offered_sending_day(self.object.meeting, self.today)}
+        return {"distributed_on": self.object.distributed_on or default_sending_day(self.object.meeting, self.today)}
 
     def post(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
         if "remove" not in request.POST:

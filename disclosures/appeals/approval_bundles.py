@@ -27,20 +27,20 @@ def bundle_of(letter: Letter) -> list[Letter]:
     lead_kind = LEADS.get(letter.kind, letter.kind)
     if letter.appeal_id is None or lead_kind not in COMPANIONS:
         return [letter]
-    leads = drafts_beside(letter, lead_kind)[:1]
-    bundle = [*leads, *drafts_beside(letter, COMPANIONS[lead_kind])]
+    leads = sibling_drafts(letter, lead_kind)[:1]
+    bundle = [*leads, *sibling_drafts(letter, COMPANIONS[lead_kind])]
     return bundle if leads and letter in bundle else [letter]
 
 
-def drafts_beside(letter: Letter, kind: str) -> list[Letter]:
+def sibling_drafts(letter: Letter, kind: str) -> list[Letter]:
     """Return the drafts of `kind` with the same appeal and organ (実施機関) as the letter, oldest first."""
     wanted = (letter.appeal_id, letter.organ_id, kind, PaperStatus.DRAFT)
-    letters = prefetches.every(letter.case, "letters")
+    letters = prefetches.all_rows(letter.case, "letters")
     drafts = [other for other in letters if (other.appeal_id, other.organ_id, other.kind, other.status) == wanted]
     return sorted(drafts, key=lambda draft: draft.pk)
 
 
-def is_ahead(letter: Letter) -> bool:
+def is_drafted_ahead(letter: Letter) -> bool:
     """Return whether the consultation (諮問) or ruling (裁決) that the letter belongs to is still to be made."""
     if letter.appeal is None:
         return False
@@ -52,14 +52,14 @@ def is_ahead(letter: Letter) -> bool:
 
 def why_early(letter: Letter) -> str:
     """Return a message if the letter cannot be issued until the consultation or ruling is made, else ""."""
-    if letter.kind not in LEADS or not is_ahead(letter):
+    if letter.kind not in LEADS or not is_drafted_ahead(letter):
         return ""
     if letter.kind == LetterKind.DECISION:
         return "この決定は、裁決の後に行います。先に裁決書を作成して決裁を受け、発出してください。"
     return "この通知書は、諮問の後に発出します。先に諮問書を発出し、送付を登録してください。"
 
 
-def to_notify(appeal: Appeal) -> list[AppealParty]:
+def parties_to_notify(appeal: Appeal) -> list[AppealParty]:
     """Return the parties who must be notified of the appeal's upcoming consultation (諮問); [] once it is made."""
     if appeal.consulted_on or appeal.ruled_on or appeal.case.regime != Regime.ACT:
         return []
@@ -68,9 +68,9 @@ def to_notify(appeal: Appeal) -> list[AppealParty]:
 
 def is_notified_ahead(party: AppealParty) -> bool:
     """Return whether the party's consultation notice can be drafted early, because the consultation letter exists."""
-    return party in to_notify(party.appeal) and any(
+    return party in parties_to_notify(party.appeal) and any(
         letter.stage not in (Status.DROPPED, Status.CANCELLED)
-        for letter in prefetches.every(party.appeal.case, "letters")
+        for letter in prefetches.all_rows(party.appeal.case, "letters")
         if letter.appeal_id == party.appeal_id and letter.kind == LetterKind.CONSULTATION
     )
 

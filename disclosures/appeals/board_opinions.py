@@ -20,7 +20,7 @@ _PURPOSE = purposes.Purpose(
     frozenset({FileType.PDF}),
     MAX_REPORT,
     lambda user, stored: False,
-    opens=issued_pdfs.unsealed,
+    opens=issued_pdfs.decrypted_content,
     reach=purposes.Reach.INTERNAL,
 )
 
@@ -30,7 +30,7 @@ def register_reports() -> None:
     purposes.register(_PURPOSE)
 
 
-def check_report(name: str, content: bytes) -> None:
+def check_board_opinion(name: str, content: bytes) -> None:
     """Validate an uploaded opinion PDF. Raises FileRefused.
 
     Call this outside a transaction, so that none has to wait for the check.
@@ -38,13 +38,13 @@ def check_report(name: str, content: bytes) -> None:
     examine(name, content, _PURPOSE)
 
 
-def keep_report(appeal: Appeal, pdf: bytes, actor: Actor) -> StoredFile | None:
-    """Encrypt and store an opinion PDF that has passed `check_report`."""
-    return issued_pdfs.keep_sealed(_CODE, appeal, pdf, key=appeal.case.key, purpose=_CODE, actor=actor)
+def store_board_opinion(appeal: Appeal, pdf: bytes, actor: Actor) -> StoredFile | None:
+    """Encrypt and store an opinion PDF that has passed `check_board_opinion`."""
+    return issued_pdfs.keep_encrypted(_CODE, appeal, pdf, key=appeal.case.key, purpose=_CODE, actor=actor)
 
 
-def read_report(appeal: Appeal, stored: StoredFile, *, actor: Actor) -> bytes:
+def read_board_opinion(appeal: Appeal, stored: StoredFile, *, actor: Actor) -> bytes:
     """Return the decrypted opinion PDF and log the access. Raises CaseKeyErased, Discarded or ContentChanged."""
-    content = issued_pdfs.unsealed(stored)
+    content = issued_pdfs.decrypted_content(stored)
     note_look(appeal.case, purpose="答申書の閲覧", actor=actor)
     return content

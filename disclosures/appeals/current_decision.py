@@ -28,7 +28,7 @@ from disclosures.models import (
 )
 from nerima_core.common.request_cache import request_cached
 
-_BUT = ("（", "を除く。）")
+_EXCEPT_AFFIX = ("（", "を除く。）")
 
 
 class DecryptedPart(NamedTuple):
@@ -85,10 +85,12 @@ class Decision:
     @property
     def words(self) -> str:
         """The label of the decision's result, such as 「部分開示」, or a note that the new decision is outstanding."""
-        return result_words(self.outcome, self.kind) if self.kind else "裁決により取消しまたは変更（新たな決定は未了）"
+        return (
+            result_label_for(self.outcome, self.kind) if self.kind else "裁決により取消しまたは変更（新たな決定は未了）"
+        )
 
 
-def result_words(outcome: Outcome, kind: str) -> str:
+def result_label_for(outcome: Outcome, kind: str) -> str:
     """Return the label of the result `kind` as it is worded under the law that governs the request."""
     return outcomes_of(outcome.case).get(OutcomeKind(kind), str(OutcomeKind(kind).label))
 
@@ -97,7 +99,7 @@ def decision_in_force(outcome: Outcome, on: date = date.max) -> Decision:
     """Return the state of the decision `outcome` on the day `on`, after rulings and revisions; by
     default the latest.
     """
-    rows = prefetches.standing(outcome.case, "outcomes") if outcome.is_replaced else []
+    rows = prefetches.active_rows(outcome.case, "outcomes") if outcome.is_replaced else []
     further = [one for one in rows if one.earlier_id == outcome.pk and one.revision != Revision.SUPPLEMENT]
     successor = next((one for one in reversed(further) if one.decided_on <= on), None)
     return replace(_as_ruled(outcome, on), successor=successor)
@@ -123,9 +125,9 @@ def _as_ruled(outcome: Outcome, on: date) -> Decision:
     decision = Decision(outcome, outcome.kind, outcome.decided_on, outcome.notified_on)
     # Each organ (実施機関) of a joint decision gets its own ruling, which does not affect the other organs' documents.
     latest: dict[int | None, Decision] = {}
-    for appeal in _rulings(outcome):
+    for appeal in _overturning_appeals(outcome):
         if appeal.ruled_on and appeal.ruled_on <= on:
-            before, after = latest.get(appeal.organ_id, decision), _after(outcome, appeal, on)
+            before, after = latest.get(appeal.organ_id, decision), _decision_after_ruling(outcome, appeal, on)
             # The requester's win does not lift the suspension from a third party's win; only a notified decision does.
             latest[appeal.organ_id] = before if before.is_suspended and after.told_on is None else after
     if not latest:
@@ -146,10 +148,10 @@ def is_revoked(outcome: Outcome) -> bool:
 
     The decision's own notice would then promise something that is not to be disclosed.
     """
-    return any(appeal.is_by_third_party for appeal in _rulings(outcome))
+    return any(appeal.is_by_third_party for appeal in _overturning_appeals(outcome))
 
 
-def first_told_on(outcome: Outcome) -> date | None:
+def first_notified_on(outcome: Outcome) -> date | None:
     """Return the day on which the requester was notified of the decision, or None if not yet.
 
     If a third party's appeal overturned it before that, return the day on which the new decision was notified.
@@ -159,7 +161,7 @@ def first_told_on(outcome: Outcome) -> date | None:
 
 def decision_after(appeal: Appeal) -> Decision:
     """Return the decision that follows the appeal's ruling. The ruling must have overturned a decision."""
-    return _after(cast(Outcome, appeal.outcome), appeal, date.max)
+    return _decision_after_ruling(cast(Outcome, appeal.outcome), appeal, date.max)
 
 
 def redecision_appealed(appeal: Appeal) -> Decision | None:
@@ -167,12 +169,12 @@ def redecision_appealed(appeal: Appeal) -> Decision | None:
     if (outcome := appeal.outcome) is None:
         return None
     outcome.case = appeal.case
-    earlier = [one for one in _rulings(outcome) if one.pk < appeal.pk and one.organ_id == appeal.organ_id]
-    made = [decision for one in earlier if (decision := _after(outcome, one, appeal.filed_on)).kind]
+    earlier = [one for one in _overturning_appeals(outcome) if one.pk < appeal.pk and one.organ_id == appeal.organ_id]
+    made = [decision for one in earlier if (decision := _decision_after_ruling(outcome, one, appeal.filed_on)).kind]
     return made[-1] if made else None
 
 
-def _after(outcome: Outcome, appeal: Appeal, on: date) -> Decision:
+def _decision_after_ruling(outcome: Outcome, appeal: Appeal, on: date) -> Decision:
     """Return the decision that follows the appeal's ruling as of `on`, from the entered data or else the
     issued letter.
     """
@@ -203,7 +205,7 @@ def drafted_on(appeal: Appeal) -> date | None:
     return localdate(min(at for day, at in days if not day)) if days and not days[-1][0] else None
 
 
-def latest_day_of(appeal: Appeal) -> date:
+def latest_redecision_date(appeal: Appeal) -> date:
     """Return the latest date that the decision after the ruling has ever had, as a draft or from an approval (決裁).
 
     Returns date.min if the user entered the date, or if there is no such decision.
@@ -228,10 +230,10 @@ def documents_of(appeal: Appeal) -> list[Document]:
 
 def parts_before(appeal: Appeal) -> list[DecryptedPart]:
     """Return the parts that were withheld just before the appeal's ruling."""
-    if earlier := _earlier(appeal):
+    if earlier := _previous_redecided_appeal(appeal):
         return parts_after(earlier)
     documents = [document for document in documents_of(appeal) if not document.found_after_id]
-    rows = prefetches.standing(appeal.case, "withholdings")
+    rows = prefetches.active_rows(appeal.case, "withholdings")
     return [
         DecryptedPart(document, row.opened("part"), row.ground, row.opened("reason"))
         for document in documents
@@ -242,13 +244,13 @@ def parts_before(appeal: Appeal) -> list[DecryptedPart]:
 
 def kind_before(appeal: Appeal) -> str:
     """Return the result (an OutcomeKind value) that was in force just before the appeal's ruling."""
-    earlier = _earlier(appeal)
+    earlier = _previous_redecided_appeal(appeal)
     return str(earlier.new_kind if earlier else cast(Outcome, appeal.outcome).kind)
 
 
 def narrowed(part: str, opened: str) -> str:
     """Return the description of a withheld `part` with the disclosed portion `opened` excepted from it."""
-    return f"{part}{_BUT[0]}{opened}{_BUT[1]}"
+    return f"{part}{_EXCEPT_AFFIX[0]}{opened}{_EXCEPT_AFFIX[1]}"
 
 
 def parts_after(appeal: Appeal) -> list[DecryptedPart]:
@@ -264,13 +266,13 @@ def parts_after(appeal: Appeal) -> list[DecryptedPart]:
 def ruled_parts(case: DisclosureRequest) -> dict[Document, tuple[list[DecryptedPart], str]]:
     """Return a dict from each document of an overturned decision to its currently withheld parts and a status note."""
     found: dict[Document, tuple[list[DecryptedPart], str]] = {}
-    rulings = filter(overturns, prefetches.standing(case, "appeals"))
+    rulings = filter(overturns, prefetches.active_rows(case, "appeals"))
     for appeal in sorted(rulings, key=lambda one: (one.ruled_on, one.pk)):
         kind, parts = new_kind_of(appeal), [] if appeal.has_draft else parts_after(appeal)
         if not kind or (kind == OutcomeKind.PARTIAL and not appeal.new_kind):  # a letter alone lists no parts
             note = "裁決による見直し中です。新たな決定があるまで、写しを作成しないでください。"
         else:
-            note = f"裁決に基づく決定：{result_words(cast(Outcome, appeal.outcome), kind)}"
+            note = f"裁決に基づく決定：{result_label_for(cast(Outcome, appeal.outcome), kind)}"
         found |= {row: ([one for one in parts if one.document == row], note) for row in documents_of(appeal)}
     return found
 
@@ -337,8 +339,8 @@ def _changes(
     if showed == shows:
         if not shows:
             return [], []
-        before = _by_words(old, titles)
-        after = _by_words([part for part in new if part.document not in found], titles)
+        before = _by_description(old, titles)
+        after = _by_description([part for part in new if part.document not in found], titles)
         # A third party's win can only withhold more, and the requester's only less.
         if appeal.is_by_third_party:
             withheld, shown = _differences(after, before)
@@ -350,7 +352,7 @@ def _changes(
     return list(named.values()), []
 
 
-def _by_words(parts: list[DecryptedPart], titles: dict[int, str]) -> dict[str, DecryptedPart]:
+def _by_description(parts: list[DecryptedPart], titles: dict[int, str]) -> dict[str, DecryptedPart]:
     return {f"{titles[one.document.pk]}：{one.part}" if one.document else one.part: one for one in parts}
 
 
@@ -361,13 +363,20 @@ def _differences(wide: dict[str, DecryptedPart], narrow: dict[str, DecryptedPart
     """
     added = {words: one for words, one in narrow.items() if words not in wide}
     gone = [words for words in wide if words not in narrow]
-    cut = {old: new for old in gone for new in added if new.startswith(old + _BUT[0]) and new.endswith(_BUT[1])}
+    cut = {
+        old: new
+        for old in gone
+        for new in added
+        if new.startswith(old + _EXCEPT_AFFIX[0]) and new.endswith(_EXCEPT_AFFIX[1])
+    }
     added = {words: one for words, one in added.items() if words not in cut.values()}
     dropped: list[str] = []
     rests: set[str] = set()
     for words, one in wide.items():
         if words in cut:
-            dropped.append(f"{words}のうち、{cut[words].removeprefix(words + _BUT[0]).removesuffix(_BUT[1])}")
+            dropped.append(
+                f"{words}のうち、{cut[words].removeprefix(words + _EXCEPT_AFFIX[0]).removesuffix(_EXCEPT_AFFIX[1])}"
+            )
         elif words not in narrow:
             rest = {
                 key: new.part for key, new in added.items() if (new.document, new.ground) == (one.document, one.ground)
@@ -377,18 +386,18 @@ def _differences(wide: dict[str, DecryptedPart], narrow: dict[str, DecryptedPart
     return dropped, [words for words in added if words not in rests]
 
 
-def _rulings(outcome: Outcome) -> list[Appeal]:
+def _overturning_appeals(outcome: Outcome) -> list[Appeal]:
     """Return the appeals whose ruling overturned the decision, ordered by ruling date."""
-    rows = [one for one in prefetches.standing(outcome.case, "appeals") if one.outcome_id == outcome.pk]
+    rows = [one for one in prefetches.active_rows(outcome.case, "appeals") if one.outcome_id == outcome.pk]
     return sorted(filter(overturns, rows), key=lambda one: (one.ruled_on, one.pk))
 
 
-def _earlier(appeal: Appeal) -> Appeal | None:
+def _previous_redecided_appeal(appeal: Appeal) -> Appeal | None:
     """Return the last earlier appeal after which the same organ (実施機関) entered a new decision, or None."""
     found = None
     if appeal.outcome is not None:
         appeal.outcome.case = appeal.case
-        for one in _rulings(appeal.outcome):
+        for one in _overturning_appeals(appeal.outcome):
             if one.pk == appeal.pk:
                 break
             if one.new_decided_on and one.organ_id == appeal.organ_id:

@@ -81,5 +81,5 @@ def why_ineffective(outcome: Outcome, day: date) -> str:
 def _is_being_served(appeal: Appeal) -> bool:
     return any(map(public_notice_of, parties_of(appeal))) or any(
         letter.appeal_id == appeal.pk and letter.kind == LetterKind.RULING and letter.status != PaperStatus.DROPPED
-        for letter in prefetches.every(appeal.case, "letters")
+        for letter in prefetches.all_rows(appeal.case, "letters")
     )

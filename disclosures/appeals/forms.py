@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from disclosures.appeals import part_rulings, searches
 from disclosures.appeals.agents import Agent
-from disclosures.appeals.board_opinions import MAX_REPORT, check_report
+from disclosures.appeals.board_opinions import MAX_REPORT, check_board_opinion
 from disclosures.appeals.current_decision import (
     DecryptedPart,
     decision_in_force,
@@ -17,15 +17,15 @@ from disclosures.appeals.current_decision import (
     parts_after,
     parts_before,
 )
-from disclosures.appeals.event_labels import EVENT_WORDS
-from disclosures.appeals.notices import owed
+from disclosures.appeals.event_labels import EVENT_LABELS
+from disclosures.appeals.notices import required_notices
 from disclosures.appeals.rules import NOTICES, as_ruled, results_allowed
 from disclosures.appeals.services.parties import Person
 from disclosures.cases.responsible_organs import Organ, ResponsibleOrgans
 from disclosures.decisions.forms.documents import DocumentsForm
 from disclosures.decisions.forms.titles import CheckedTitlesField
 from disclosures.decisions.outcomes import SHOWING, outcomes_of
-from disclosures.decisions.title_checks import untold_after
+from disclosures.decisions.title_checks import with_unprinted_titles
 from disclosures.models import (
     Appeal,
     AppealParty,
@@ -64,7 +64,7 @@ class PersonForm(TwoColumnForm):
         "address": "その他の第三者のとき",
     }
 
-    def offer_persons(self, case: DisclosureRequest) -> None:
+    def set_person_choices(self, case: DisclosureRequest) -> None:
         """Set the choices of `who` to the requester, the request's third parties and "another third party"."""
         self.heard = {str(row.pk): row for row in case.third_parties.standing()}
         named = [(key, row.opened("name")) for key, row in self.heard.items()]
@@ -166,7 +166,7 @@ class FileAppealForm(PersonForm, FileInactionAppealForm):
     def __init__(self, *args: Any, about: Outcome, **kwargs: Any) -> None:
         super().__init__(*args, about=about, **kwargs)
         if about.kind in SHOWING or decision_in_force(about).discloses:
-            self.offer_persons(about.case)
+            self.set_person_choices(about.case)
         else:
             del self.fields["who"], self.fields["name"], self.fields["asks_stay"]
             self.optional_notes = self.optional_notes | {"address": self.optional_notes["postcode"]}
@@ -194,7 +194,7 @@ class JoinAppealForm(PersonForm):
 
     def __init__(self, *args: Any, case: DisclosureRequest, on: date, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.offer_persons(case)
+        self.set_person_choices(case)
         self.fields["who"].label = "参加人"
         self.fields["joined_on"].initial = on
 
@@ -237,7 +237,7 @@ class VerdictsForm(TwoColumnForm):
         """Return the verdicts that the chosen conclusion implies for all parts, or None if each part needs its own."""
         return {} if self.cleaned_data.get(self.parts_follow) in (Ruling.REJECTED, Ruling.INADMISSIBLE) else None
 
-    def offer_parts(self, appeal: Appeal, opened: part_rulings.Opened | None) -> None:
+    def add_part_fields(self, appeal: Appeal, opened: part_rulings.Opened | None) -> None:
         """Add the verdict fields for each withheld part that the appeal contests.
 
         `opened` has the verdicts entered earlier; with None, nothing is preselected.
@@ -311,15 +311,15 @@ class RuleAppealForm(VerdictsForm):
             del self.fields["departure_reason"]
             self.parts = {}
         else:
-            self.offer_parts(
-                appeal, part_rulings.opened_in(appeal, part_rulings.RULED) if appeal.draft_ruling else None
+            self.add_part_fields(
+                appeal, part_rulings.disclosed_parts(appeal, part_rulings.RULED) if appeal.draft_ruling else None
             )
-            self._offer_advice(appeal)
+            self._show_board_opinion(appeal)
 
-    def _offer_advice(self, appeal: Appeal) -> None:
+    def _show_board_opinion(self, appeal: Appeal) -> None:
         """Show the review board's opinion (答申) beside each part, and add a choice that adopts the whole opinion."""
         self.advised = appeal.report_conclusion
-        self.advised_parts = part_rulings.opened_in(appeal, part_rulings.REPORTED)
+        self.advised_parts = part_rulings.disclosed_parts(appeal, part_rulings.REPORTED)
         if self.advised:
             adoption = (_AS_ADVISED, f"答申のとおり（{appeal.get_report_conclusion_display()}）")
             cast(forms.ChoiceField, self.fields["ruling"]).choices = [adoption, *_RULINGS]
@@ -398,7 +398,7 @@ class NotifyPartyForm(TwoColumnForm):
 
     def __init__(self, *args: Any, party: AppealParty, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        for name in owed(party):
+        for name in required_notices(party):
             self.fields[name] = date_field(f"{NOTICES[name]}の日", required=False, initial=getattr(party, name))
 
     def arguments(self) -> dict[str, Any]:
@@ -409,7 +409,7 @@ class AppealEventForm(TwoColumnForm):
     """A form for recording an event in an appeal's hearing (審理の経過)."""
 
     kind = forms.ChoiceField(
-        label="手続", choices=[(kind, EventKind(kind).label) for kind in EVENT_WORDS], widget=forms.RadioSelect
+        label="手続", choices=[(kind, EventKind(kind).label) for kind in EVENT_LABELS], widget=forms.RadioSelect
     )
     happened_on = date_field("手続の日", initial=timezone.localdate)
     due_on = date_field("期限", required=False)
@@ -422,7 +422,7 @@ class AppealEventForm(TwoColumnForm):
 
     def narrow_to(self, kind: str) -> None:
         """Restrict the form to one kind of event, with that event's labels and required fields."""
-        words = EVENT_WORDS[kind]
+        words = EVENT_LABELS[kind]
         self.optional_notes = {}
         self.fields["kind"].widget = forms.HiddenInput()
         self.fields["kind"].initial = kind
@@ -453,7 +453,7 @@ class ReportAppealForm(VerdictsForm):
 
     def __init__(self, *args: Any, appeal: Appeal, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.offer_parts(appeal, part_rulings.opened_in(appeal, part_rulings.REPORTED))
+        self.add_part_fields(appeal, part_rulings.disclosed_parts(appeal, part_rulings.REPORTED))
         if self.parts:
             cast(forms.ChoiceField, self.fields["conclusion"]).choices = [("", "部分ごとの判断のとおり"), *_RULINGS]
         else:
@@ -465,7 +465,7 @@ class ReportAppealForm(VerdictsForm):
             return b""
         content: bytes = upload.read()
         try:
-            check_report(upload.name, content)
+            check_board_opinion(upload.name, content)
         except FileRefused as refusal:
             raise forms.ValidationError(str(refusal)) from None
         return content
@@ -514,7 +514,7 @@ class RedecideForm(DocumentsForm):
             self.fields["decided_on"].help_text = "空欄のときは、通知書の決裁の日が、決定した日になります。"
         if appeal.draft_ruling:  # the approval (決裁) sets the dates
             del self.fields["decided_on"], self.fields["notified_on"]
-        if untold := untold_after(appeal, self.documents):
+        if untold := with_unprinted_titles(appeal, self.documents):
             self.fields["checked_titles"] = checked_titles = CheckedTitlesField()
             checked_titles.offer(untold)
             self.optional_notes = self.optional_notes | {"checked_titles": "開示しない部分があるときは必須"}
@@ -528,10 +528,10 @@ class RedecideForm(DocumentsForm):
         """
         numbers: dict[Any, str] = {one: str(number) for number, one in enumerate(documents_of(appeal), 1)}
         typed = None if drafted_on(appeal) else appeal.new_decided_on
-        opened = part_rulings.opened_in(appeal, part_rulings.RULED)
+        opened = part_rulings.disclosed_parts(appeal, part_rulings.RULED)
         parts = parts_after(appeal)
         if not appeal.new_kind:  # the parts of a draft are kept when further documents are found
-            parts = parts or (part_rulings.parts_left(appeal, opened) if opened else parts_before(appeal))
+            parts = parts or (part_rulings.parts_still_withheld(appeal, opened) if opened else parts_before(appeal))
             entered = {(part.document, part.part) for part in parts}
             parts += [part for part in searches.proposed_parts(appeal) if (part.document, part.part) not in entered]
         return {

@@ -3,11 +3,11 @@
 from collections.abc import Iterator
 
 from disclosures.appeals.current_decision import revision_during
-from disclosures.appeals.event_labels import BY_THE_BOARD, EVENT_WORDS
+from disclosures.appeals.event_labels import BY_THE_BOARD, EVENT_LABELS
 from disclosures.appeals.pending_events import AppealWait, Expected
 from disclosures.appeals.procedure_warnings import last_of, open_oral_hearing, owes_forwarding
 from disclosures.appeals.rules import parties_of
-from disclosures.appeals.stays import open_application, owes_answer
+from disclosures.appeals.stays import needs_stay_answer, open_stay_application
 from disclosures.cases import prefetches
 from disclosures.cases.steps.progress import RequestProgress, day_text
 from disclosures.models import Appeal, EventKind
@@ -57,20 +57,20 @@ def _instead_of_a_rebuttal(progress: RequestProgress, appeal: Appeal, wait: Appe
     return [link for kind in kinds for link in _link(progress, appeal, kind)]
 
 
-def stay_application(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
-    if application := open_application(appeal):
+def stay_application_steps(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
+    if application := open_stay_application(appeal):
         note = f"{day_text(application.happened_on)}申立て。速やかに決定します（行政不服審査法第25条第7項）。"
         yield Step(
             "執行停止の申立てに対する決定", note=note, button=progress.button("決定を入力", "decide_stay", appeal.pk)
         )
     elif refusal := last_of(prefetches.of(appeal, "appeal_events"), EventKind.STAY_REFUSED):
         yield Step(refusal.get_kind_display(), done=True, note=day_text(refusal.happened_on))
-    if owes_answer(appeal):
+    if needs_stay_answer(appeal):
         button = _button(progress, appeal, EventKind.STAY_ANSWERED)
         yield Step("申立人への結果の通知", note="書面を別に作成して通知し、その日を登録します。", button=button)
 
 
-def duties(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
+def hearing_duty_steps(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
     """Yield the steps for the office's outstanding hearing duties: forwarding submissions and scheduling an oral
     hearing.
     """
@@ -82,7 +82,7 @@ def duties(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
         yield Step("口頭意見陳述の期日の指定", links=links, button=_button(progress, appeal, EventKind.ORAL_SET))
 
 
-def after_the_report(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
+def board_duty_steps(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
     """Yield the steps for what the review board (審査会) does after its opinion: sending copies and publishing it.
 
     These are the board's duties, so they block neither the ruling nor the closing.
@@ -96,7 +96,7 @@ def after_the_report(progress: RequestProgress, appeal: Appeal) -> Iterator[Step
 
 
 def _link(progress: RequestProgress, appeal: Appeal, kind: EventKind, label: str = "") -> list[StepLink]:
-    links = progress.links(label or EVENT_WORDS[kind].button, "record_appeal_event", appeal.pk)
+    links = progress.links(label or EVENT_LABELS[kind].button, "record_appeal_event", appeal.pk)
     return [StepLink(link.label, f"{link.url}?kind={kind}") for link in links]
 
 

@@ -58,7 +58,7 @@ def facts_of(letter: Letter, appeal: Appeal, person: Mapping[str, str]) -> dict[
         "departure_reason": appeal.opened("departure_reason"),
         # 行政不服審査法第29条第3項第2号
         "inaction_plan": "" if appeal.outcome_id else f"時期　{TO_FILL}\n内容　{TO_FILL}\n理由　{TO_FILL}",
-        "defence": _argued(letter) if letter.kind == LetterKind.CONSULTATION else "",
+        "defence": _quoted_defence(letter) if letter.kind == LetterKind.CONSULTATION else "",
         "appeal_end": why_ended(appeal) if appeal.ruled_on else "",
         "change": _CHANGES.get(appeal.ruling, ""),
     }
@@ -76,11 +76,15 @@ def main_text(appeal: Appeal, appealed: str) -> str:
     if appeal.outcome_id is None:
         finding = appeal.get_inaction_finding_display() or "違法または不当"
         return f"本件審査請求に係る不作為は、{finding}である。{rest and TO_FILL}{rest}"
-    opened = part_rulings.opened_in(appeal, part_rulings.RULED)
-    is_of_parts = opened and (kind_before(appeal) == OutcomeKind.PARTIAL or part_rulings.parts_left(appeal, opened))
+    opened = part_rulings.disclosed_parts(appeal, part_rulings.RULED)
+    is_of_parts = opened and (
+        kind_before(appeal) == OutcomeKind.PARTIAL or part_rulings.parts_still_withheld(appeal, opened)
+    )
     if not (rest or is_of_parts):
         return f"{appealed}を取り消す。"
-    parts = "".join(f"\n・{line}" for line in part_rulings.opened_names(appeal, part_rulings.RULED) or [TO_FILL])
+    parts = "".join(
+        f"\n・{line}" for line in part_rulings.disclosed_part_names(appeal, part_rulings.RULED) or [TO_FILL]
+    )
     if appeal.case.kind != RequestKind.DISCLOSURE:
         return f"{appealed}のうち、つぎの事項に係る部分を取り消す。{parts}{rest}"
     decided = "開示する" if appeal.is_by_third_party else "開示しない"
@@ -92,7 +96,7 @@ def _parts_in_main_text(appeal: Appeal) -> list[str]:
     decision.
     """
     drafted = main_text(appeal, "")
-    return [one for one in part_rulings.opened_names(appeal, part_rulings.RULED) if one in drafted]
+    return [one for one in part_rulings.disclosed_part_names(appeal, part_rulings.RULED) if one in drafted]
 
 
 def ruling_day(appeal: Appeal) -> str:
@@ -122,13 +126,13 @@ def proposed_reply_day(letter: Letter, day: date) -> date | None:
     return OfficeDays().open_day(day + TIME_TO_REPLY) if letter.kind == LetterKind.DEFENCE else None
 
 
-def _argued(letter: Letter) -> str:
+def _quoted_defence(letter: Letter) -> str:
     """Return the consultation letter's argument, quoted from the last issued defence (弁明書).
 
     Returns "" if there is no defence, or if the decision was revised after it.
     """
     defence = prefetches.last_issued(letter.case, LetterKind.DEFENCE, appeal=letter.appeal)
-    if defence is None or _is_overtaken(defence, letter):
+    if defence is None or _predates_revision(defence, letter):
         return ""
     cited = f"{format_date(defence.paper_day)}付け{defence.number}の弁明書"
     return f"{cited}のとおり、実施機関はつぎのように考えるため。\n{section_of(defence, 'answer')}"
@@ -151,13 +155,13 @@ def add_changes(letter: Letter, sections: list[dict[str, Any]]) -> None:
             place += 1
 
 
-def copy_served(letter: Letter, sections: list[dict[str, Any]]) -> None:
+def prefill_ruling_sections(letter: Letter, sections: list[dict[str, Any]]) -> None:
     """Prefill the `sections` of a written ruling (裁決書) from the defence (弁明書).
 
     If a certified copy (謄本) was already issued to another party, its texts are used, because both state the same
     ruling.
     """
-    original = _served(letter)
+    original = _served_ruling_texts(letter)
     served = _defence(letter, _texts({"sections": sections}).get("defence", "")) | original
     for one in sections:
         if one["key"] in _BODY:
@@ -171,11 +175,11 @@ def revision_cautions(letter: Letter) -> Iterator[str]:
         return
     if letter.outcome.is_replaced or letter.appeal.filed_against_id:
         yield "審査請求に係る決定は、見直されています。実施機関の主張が、見直し後の決定と合っているか確認してください。"
-    if letter.kind != LetterKind.DEFENCE and (defence := _last_defence(letter)) and _is_overtaken(defence, letter):
+    if letter.kind != LetterKind.DEFENCE and (defence := _last_defence(letter)) and _predates_revision(defence, letter):
         yield "見直しの前の弁明書の弁明は、転記していません。現在も当てはまる主張は、編集で追記してください。"
 
 
-def doubts(letter: Letter, words: Mapping[str, Any]) -> Iterator[str]:
+def third_party_name_warnings(letter: Letter, words: Mapping[str, Any]) -> Iterator[str]:
     """Yield a warning if the letter's text names a third party other than its addressee.
 
     That party's identity may be the very information that is withheld.
@@ -202,7 +206,7 @@ def drafted_from(letter: Letter) -> str:
     return sha256(json.dumps([appeal.new_kind, appeal.opened("new_reason"), rows]).encode()).hexdigest()[:16]
 
 
-def faults(letter: Letter, words: Mapping[str, Any]) -> Iterator[tuple[str, str, str]]:
+def ruling_errors(letter: Letter, words: Mapping[str, Any]) -> Iterator[tuple[str, str, str]]:
     """Yield (editor field, label, message) for each error in the seal or operative text of a written
     ruling (裁決書).
     """
@@ -212,7 +216,7 @@ def faults(letter: Letter, words: Mapping[str, Any]) -> Iterator[tuple[str, str,
         yield "seal", "公印", "裁決書には記名押印が必要です（行政不服審査法第50条第1項）。「公印を押す」にしてください"
     if (main := _texts(words).get(_MAIN)) is None:
         return
-    if (served := _served(letter).get(_MAIN)) and alphanumerics(served) != alphanumerics(main):
+    if (served := _served_ruling_texts(letter).get(_MAIN)) and alphanumerics(served) != alphanumerics(main):
         yield f"text_{_MAIN}", "主文", f"発出済みの謄本と同じ主文にしてください（{served}）"
     elif _upholds_inaction(letter.appeal) and "違法" not in main and "不当" not in main:
         yield f"text_{_MAIN}", "主文", "不作為が違法または不当である旨を記入してください（行政不服審査法第49条第3項）"
@@ -241,7 +245,7 @@ def _last_defence(letter: Letter) -> Letter | None:
     return last(party=letter.party) or (None if letter.is_to_third_party else last())
 
 
-def _is_overtaken(defence: Letter, letter: Letter) -> bool:
+def _predates_revision(defence: Letter, letter: Letter) -> bool:
     """Return whether the defence (弁明書) predates a revision of the decision, and so may defend a part since
     disclosed.
     """
@@ -263,7 +267,7 @@ def _defence(letter: Letter, drafted: str) -> dict[str, str]:
     if letter.kind != LetterKind.RULING:
         return {}
     own = _last_defence(letter)
-    texts = _texts(json.loads(own.opened("words"))) if own and not _is_overtaken(own, letter) else {}
+    texts = _texts(json.loads(own.opened("words"))) if own and not _predates_revision(own, letter) else {}
     if letter.appeal and revision_during(letter.appeal):
         texts["reason"] = drafted
     argued = "\n".join(filter(None, map(texts.get, ("reason", "plan", "answer"))))
@@ -272,7 +276,7 @@ def _defence(letter: Letter, drafted: str) -> dict[str, str]:
     return {"defence": argued} if argued else {}
 
 
-def _served(letter: Letter) -> dict[str, str]:
+def _served_ruling_texts(letter: Letter) -> dict[str, str]:
     """Return the section texts, by key, of a written ruling already issued to another party; {} if there is none."""
     if letter.kind != LetterKind.RULING:
         return {}

@@ -57,7 +57,7 @@ class AppealLetterStep(LetterStep):
     def page_context(self, form: BaseForm) -> dict[str, Any]:
         context = super().page_context(form)
         letter = self.stored or self.letter
-        if letter is None or self.mode == Mode.NONE or not approval_bundles.is_ahead(letter):
+        if letter is None or self.mode == Mode.NONE or not approval_bundles.is_drafted_ahead(letter):
             return context
         bundle = approval_bundles.bundle_of(letter)
         next_kind = bundle[-1].kind if letter != bundle[-1] else _missing_companion(letter)
@@ -70,4 +70,4 @@ def _missing_companion(lead: Letter) -> str:
         return ""
     if kind == LetterKind.DECISION:
         return kind if lead.appeal.new_kind or implied_decision(lead.appeal) else ""
-    return kind if approval_bundles.to_notify(lead.appeal) else ""
+    return kind if approval_bundles.parties_to_notify(lead.appeal) else ""

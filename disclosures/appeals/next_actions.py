@@ -5,9 +5,9 @@ from typing import Any
 
 from disclosures.appeals import rules
 from disclosures.appeals.approval_bundles import LEADS
-from disclosures.appeals.notices import owed
+from disclosures.appeals.notices import required_notices
 from disclosures.appeals.procedure_warnings import open_oral_hearing, open_order, owes_forwarding, why_moot
-from disclosures.appeals.stays import owes_answer
+from disclosures.appeals.stays import needs_stay_answer
 from disclosures.cases import prefetches
 from disclosures.models import Appeal, DisclosureRequest, RequestStatus
 from nerima_core.common.regime import Regime
@@ -29,16 +29,16 @@ _NOTICES = {
 }
 
 
-def first_deed(case: DisclosureRequest) -> str:
+def first_action_label(case: DisclosureRequest) -> str:
     if case.status == RequestStatus.OPEN:
         return "請求について改めて決定する"
     return _NOTICES[rules.DEFENCE_TOLD] if case.regime == Regime.ACT else _CONSULT
 
 
-def next_deed(appeal: Appeal) -> str:
+def next_action_label(appeal: Appeal) -> str:
     if appeal.ruled_on:
         return _owed_notice(appeal) or "裁決に基づく決定をして通知する"
-    if owes_answer(appeal):
+    if needs_stay_answer(appeal):
         return "執行停止の申立ての結果を通知する"
     if why_moot(appeal) or (appeal.draft_ruling and not appeal.reported_on):
         return _ruling(appeal)
@@ -63,7 +63,9 @@ def _owed_notice(appeal: Appeal) -> str:
 
 def unsent_notices(appeal: Appeal) -> set[str]:
     """Return the AppealParty date field names of the notices that are unsent and should be sent at this stage."""
-    unsent = {name for party in rules.parties_of(appeal) for name in owed(party) if getattr(party, name) is None}
+    unsent = {
+        name for party in rules.parties_of(appeal) for name in required_notices(party) if getattr(party, name) is None
+    }
     unsent.discard(rules.DEFENCE_TOLD if open_order(prefetches.of(appeal, "appeal_events")) else rules.ORDER_TOLD)
     if appeal.consulted_on:
         unsent.discard(rules.DEFENCE_TOLD)
@@ -72,13 +74,13 @@ def unsent_notices(appeal: Appeal) -> set[str]:
     return unsent
 
 
-def paper_fields(case: DisclosureRequest, appeals: Sequence[Appeal]) -> dict[str, Any]:
+def letter_task_fields(case: DisclosureRequest, appeals: Sequence[Appeal]) -> dict[str, Any]:
     """Return the Task fields for the next action on a letter of these appeals, or {} if there is none.
 
     Past the draft stage they include the key of the letter's own task, so that the home page lists the action once.
     """
     keys = {appeal.pk for appeal in appeals}
-    letters = [letter for letter in prefetches.every(case, "letters") if letter.appeal_id in keys]
+    letters = [letter for letter in prefetches.all_rows(case, "letters") if letter.appeal_id in keys]
     for letter in sorted(letters, key=lambda letter: letter.kind in LEADS):
         name = letter.get_kind_display()
         desk = f"{case.get_absolute_url()}?letter={letter.pk}"

@@ -3,7 +3,7 @@
 from datetime import date
 from typing import NamedTuple
 
-from disclosures.appeals.current_decision import decision_after, latest_day_of
+from disclosures.appeals.current_decision import decision_after, latest_redecision_date
 from disclosures.appeals.rules import (
     CHANGE_TOLD,
     CONCLUSION_TOLD,
@@ -52,7 +52,7 @@ class ThirdPartyPeriod(NamedTuple):
         return "法第86条第3項" if self.follows_decision else "法第107条第1項"
 
 
-def wait_of(party: AppealParty) -> ThirdPartyPeriod | None:
+def third_party_period(party: AppealParty) -> ThirdPartyPeriod | None:
     """Return the party's two-week waiting period before disclosure, or None if nothing is disclosed against them."""
     appeal, case = party.appeal, party.appeal.case
     if party.is_requester or not appeal.ruled_on or (case.kind, case.regime) != (RequestKind.DISCLOSURE, Regime.ACT):
@@ -64,7 +64,9 @@ def wait_of(party: AppealParty) -> ThirdPartyPeriod | None:
     if _objects(party) and overturns(appeal) and (appeal.ruling == Ruling.UPHELD or discloses_more(appeal)):
         decision = decision_after(appeal)
         if decision.decided_on and decision.kind in SHOWING:
-            return ThirdPartyPeriod(decision.decided_on, follows_decision=True, not_before=latest_day_of(appeal))
+            return ThirdPartyPeriod(
+                decision.decided_on, follows_decision=True, not_before=latest_redecision_date(appeal)
+            )
     return None
 
 
@@ -74,7 +76,7 @@ def awaits_decision(party: AppealParty) -> bool:
     That is so when the ruling itself does not start the period for them.
     """
     is_under_act = party.appeal.case.regime == Regime.ACT
-    wait = wait_of(party)
+    wait = third_party_period(party)
     return is_under_act and not party.is_requester and _objects(party) and (wait is None or wait.follows_decision)
 
 
@@ -82,11 +84,11 @@ def _objects(party: AppealParty) -> bool:
     return party.opposes or party.role in (PartyRole.APPELLANT, PartyRole.OBJECTOR)
 
 
-def owed(party: AppealParty) -> dict[str, date]:
+def required_notices(party: AppealParty) -> dict[str, date]:
     """Return the notices that the party must get, sent or not, as a dict from date field name to
     earliest sending day.
     """
-    appeal, found = party.appeal, _owed_in_the_hearing(party) | _owed_of_a_stay(party)
+    appeal, found = party.appeal, _hearing_notices(party) | _stay_notices(party)
     if (
         appeal.consulted_on
         and appeal.case.regime == Regime.ACT
@@ -99,7 +101,7 @@ def owed(party: AppealParty) -> dict[str, date]:
             found[RULING_TOLD] = appeal.ruled_on
         elif overturns(appeal) and _was_told_of_the_decision(party):
             found[CHANGE_TOLD] = appeal.ruled_on
-        if wait := wait_of(party):
+        if wait := third_party_period(party):
             found[DISCLOSURE_TOLD] = wait.since
     is_deceased = party.is_requester and appeal.case.death_known_on is not None
     return {name: day for name, day in found.items() if not is_deceased or getattr(party, name)}
@@ -110,7 +112,7 @@ def _was_told_of_the_decision(party: AppealParty) -> bool:
     return outcome is not None and outcome.kind in SHOWING and heard is not None and heard.told_on is not None
 
 
-def _owed_of_a_stay(party: AppealParty) -> dict[str, date]:
+def _stay_notices(party: AppealParty) -> dict[str, date]:
     """Return the party's notices about a stay (執行停止), as a dict from date field name to earliest sending day.
 
     The requester is notified of the stay, and of its end unless the written ruling reports that. The appellant is
@@ -129,7 +131,7 @@ def _owed_of_a_stay(party: AppealParty) -> dict[str, date]:
     return found
 
 
-def _owed_in_the_hearing(party: AppealParty) -> dict[str, date]:
+def _hearing_notices(party: AppealParty) -> dict[str, date]:
     """Return the party's notices during the hearing, as a dict from date field name to earliest sending day.
 
     After the ruling it is too late to send them, so only those already sent are returned.

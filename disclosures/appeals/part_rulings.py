@@ -53,7 +53,7 @@ def parts_at_issue(appeal: Appeal) -> list[DecryptedPart]:
     return [one._replace(part="全部") for one in parts if one.document]
 
 
-def opened_in(appeal: Appeal, column: str) -> Opened | None:
+def disclosed_parts(appeal: Appeal, column: str) -> Opened | None:
     """Return the parts disclosed by the board's opinion (`REPORTED`) or by the ruling (`RULED`), as `column` selects.
 
     Returns None if the verdicts were not entered part by part.
@@ -69,14 +69,14 @@ def as_text(opened: Opened | None) -> str:
     return "" if opened is None else json.dumps(opened, ensure_ascii=False, sort_keys=True)
 
 
-def opened_names(appeal: Appeal, column: str) -> list[str]:
+def disclosed_part_names(appeal: Appeal, column: str) -> list[str]:
     """Return a line naming each part that the board's opinion or the ruling discloses, as `column` selects."""
-    opened = opened_in(appeal, column) or {}
+    opened = disclosed_parts(appeal, column) or {}
     parts = {key_of(one): one for one in parts_at_issue(appeal)} if opened else {}
     return [name_of(one) + (opened[key] and f"のうち、{opened[key]}") for key, one in parts.items() if key in opened]
 
 
-def parts_left(appeal: Appeal, opened: Opened) -> list[DecryptedPart]:
+def parts_still_withheld(appeal: Appeal, opened: Opened) -> list[DecryptedPart]:
     """Return the parts that stay withheld after the verdicts `opened`, on their previous grounds."""
     return [
         one._replace(part=narrowed(one.part, words)) if (words := opened.get(key_of(one))) else one
@@ -95,7 +95,7 @@ def conclusion_of(appeal: Appeal, opened: Opened | None, chosen: str, field: str
         return chosen
     if not opened.keys() <= set(map(key_of, parts_at_issue(appeal))):
         raise ValidationError("開示しない部分が変更されています。ページを開き直して、入力してください。")
-    is_left = bool(parts_left(appeal, opened))
+    is_left = bool(parts_still_withheld(appeal, opened))
     implied = Ruling.REJECTED if not opened else Ruling.PARTLY_UPHELD if is_left else Ruling.UPHELD
     if chosen and chosen not in (implied, Ruling.UPHELD) and (opened or chosen in UPHOLDING):
         message = f"部分ごとの判断では「{implied.label}」となります。結論か、部分ごとの判断を修正してください。"

@@ -6,9 +6,9 @@ from datetime import date, timedelta
 
 from disclosures.appeals.current_decision import decision_in_force
 from disclosures.appeals.event_labels import OUTSIDE_THE_HEARING
-from disclosures.appeals.notices import owed
+from disclosures.appeals.notices import required_notices
 from disclosures.appeals.rules import CONCLUSION_TOLD, DEFENCE_TOLD, NOTICES, parties_of
-from disclosures.appeals.stays import open_application
+from disclosures.appeals.stays import open_stay_application
 from disclosures.cases import prefetches
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.models import ENDINGS, Appeal, AppealEvent, EventKind, OutcomeKind, RequestStatus
@@ -28,7 +28,7 @@ def term_end(day: date, months: int) -> date:
     return OfficeDays().open_day(last)
 
 
-def lateness(appeal: Appeal) -> str:
+def late_filing_warning(appeal: Appeal) -> str:
     """Return a warning if the appeal was filed after the time limits of 行政不服審査法第18条, else "".
 
     An appeal against inaction (不作為) has no time limit.
@@ -95,10 +95,10 @@ def last_day_of_hearing(appeal: Appeal) -> date:
     return max(filter(None, days), default=appeal.filed_on)
 
 
-def pending(appeal: Appeal, on: date) -> list[str]:
+def pending_hearing_matters(appeal: Appeal, on: date) -> list[str]:
     """Return a sentence for each matter that is still pending in the appeal's hearing on the day `on`."""
     events, found = prefetches.of(appeal, "appeal_events"), []
-    if open_application(appeal):
+    if open_stay_application(appeal):
         found.append("執行停止の申立てに対する決定をしていません（行政不服審査法第25条第7項）。")
     if (order := open_order(events)) and order.due_on:
         found.append(f"補正命令（期限は{format_date(order.due_on)}）に対する補正が未登録です。")
@@ -118,7 +118,7 @@ def why_moot(appeal: Appeal) -> str:
     if appeal.ruled_on or appeal.is_by_third_party:
         return ""
     if appeal.outcome is None:
-        outcomes = prefetches.standing(appeal.case, "outcomes")
+        outcomes = prefetches.active_rows(appeal.case, "outcomes")
         is_met = appeal.case.status != RequestStatus.OPEN and all(
             one.notified_on or one.kind in ENDINGS for one in outcomes
         )
@@ -133,7 +133,7 @@ def why_moot(appeal: Appeal) -> str:
 
 def omissions(appeal: Appeal, on: date) -> list[str]:
     """Return a sentence for each hearing step that a ruling on the merits would skip. For appeals without a ruling."""
-    unsent = {name for party in parties_of(appeal) for name in owed(party) if getattr(party, name) is None}
+    unsent = {name for party in parties_of(appeal) for name in required_notices(party) if getattr(party, name) is None}
     sentences = [
         f"「{NOTICES[name]}」が未了です（行政不服審査法{article}）。"
         for name, article in _ARTICLES.items()
@@ -141,4 +141,4 @@ def omissions(appeal: Appeal, on: date) -> list[str]:
     ]
     if DEFENCE_TOLD in unsent:
         sentences.insert(1, "反論書を提出する機会を与えていません（行政不服審査法第30条）。")
-    return sentences + pending(appeal, on)
+    return sentences + pending_hearing_matters(appeal, on)

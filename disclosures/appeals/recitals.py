@@ -5,7 +5,7 @@ from datetime import date
 from operator import itemgetter
 
 from disclosures.appeals import part_rulings
-from disclosures.appeals.current_decision import changes_by, result_words
+from disclosures.appeals.current_decision import changes_by, result_label_for
 from disclosures.appeals.rules import as_ruled, overturns, parties_of
 from disclosures.cases import prefetches
 from disclosures.kinds import RequestKind
@@ -88,12 +88,12 @@ def later_decisions(appeal: Appeal, *, names_parts: bool) -> str:
 
 def _later_decisions(appeal: Appeal, names_parts: bool) -> Iterator[str]:
     revised = {appeal.filed_against_id or appeal.outcome_id}
-    for outcome in prefetches.standing(appeal.case, "outcomes"):
+    for outcome in prefetches.active_rows(appeal.case, "outcomes"):
         if outcome.earlier_id not in revised or outcome.kind in ENDINGS:
             continue
         revised.add(outcome.pk)
         if outcome.decided_on <= (appeal.ruled_on or date.max):
-            result = result_words(outcome, outcome.kind)
+            result = result_label_for(outcome, outcome.kind)
             decision = f"{outcome.revision_words}（{result}）" if outcome.revision_words else f"「{result}」の決定"
             yield f"実施機関は、{format_date(outcome.decided_on)}に{decision}をした。"
             shown, withheld = changes_by(outcome, appeal) if names_parts else ([], [])
@@ -110,8 +110,8 @@ def _upheld_decision(appeal: Appeal) -> str:
         return ""
     if appeal.ruling == Ruling.REJECTED:
         return "審査請求に係る決定"
-    opened = part_rulings.opened_in(appeal, part_rulings.RULED)
-    if appeal.ruling != Ruling.PARTLY_UPHELD and not (opened and part_rulings.parts_left(appeal, opened)):
+    opened = part_rulings.disclosed_parts(appeal, part_rulings.RULED)
+    if appeal.ruling != Ruling.PARTLY_UPHELD and not (opened and part_rulings.parts_still_withheld(appeal, opened)):
         return ""
     if appeal.case.kind == RequestKind.DISCLOSURE and not appeal.is_by_third_party:
         return "審査請求に係る決定のうち不開示のままとなる部分"

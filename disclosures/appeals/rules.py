@@ -56,7 +56,7 @@ def objectors(appeal: Appeal) -> list[ThirdParty]:
     """Return the third parties who objected in writing (反対意見書) about the appeal's data, whether
     disclosed or not.
     """
-    rows = [row for row in prefetches.standing(appeal.case, "third_parties") if row.opposes]
+    rows = [row for row in prefetches.active_rows(appeal.case, "third_parties") if row.opposes]
     return [
         row
         for row in rows
@@ -162,7 +162,7 @@ def not_carried_out() -> Q:
     return overturned & NOT_CLOSED_SINCE & untold & (Q(is_by_third_party=True) | ~Q(Exists(shown)))
 
 
-def only_counted() -> Q:
+def kept_for_statistics() -> Q:
     """Return a filter for the appeals from before the Act that are kept only for statistics and need no action.
 
     Their request is closed, and unlike appeals handled in this system they have neither a party nor a notified
@@ -200,7 +200,7 @@ def check_full_grant(case: DisclosureRequest, kind: str, decided_on: date, organ
     """
     if kind in (OutcomeKind.FULL, OutcomeKind.ACCEPTED):
         return
-    rows = [one for one in prefetches.standing(case, "appeals") if not (one.outcome_id or one.reported_on)]
+    rows = [one for one in prefetches.active_rows(case, "appeals") if not (one.outcome_id or one.reported_on)]
     upheld = [one for one in rows if one.ruling == Ruling.UPHELD and one.ruled_on <= decided_on]
     if any(one.organ is None or one.organ in organs for one in upheld):
         raise ValidationError({"kind": FULL_GRANT_ONLY})
@@ -227,5 +227,5 @@ def first_served(appeal: Appeal) -> AppealParty | None:
 
 def rulings_on(outcome: Outcome) -> list[Appeal]:
     """Return the appeals against the decision that have a ruling."""
-    rows = prefetches.standing(outcome.case, "appeals")
+    rows = prefetches.active_rows(outcome.case, "appeals")
     return [row for row in rows if row.outcome_id == outcome.pk and row.ruled_on]

@@ -22,22 +22,22 @@ from nerima_core.organization.models import Department
 from nerima_core.organization.municipality import organ_name
 
 
-def redeciding(case: DisclosureRequest) -> Appeal | None:
+def appeal_awaiting_redecision(case: DisclosureRequest) -> Appeal | None:
     """Return the appeal that the requester has won and that still awaits its new decision, or None."""
     if case.status != RequestStatus.DECIDED:
         return None
-    for appeal in filter(is_won, prefetches.standing(case, "appeals")):
+    for appeal in filter(is_won, prefetches.active_rows(case, "appeals")):
         is_made = appeal.new_decided_on or appeal.new_notified_on or notice_of(appeal)
         if appeal.outcome and not appeal.outcome.is_replaced and not is_made:
             return appeal
     return None
 
 
-def ties(case: DisclosureRequest) -> dict[str, Model | None]:
+def new_document_links(case: DisclosureRequest) -> dict[str, Model | None]:
     """Return the field values that link a new document to an overturned decision and its appeal; {} if
     none is pending.
     """
-    appeal = redeciding(case)
+    appeal = appeal_awaiting_redecision(case)
     return {"outcome": appeal.outcome, "found_after": appeal} if appeal else {}
 
 
@@ -46,8 +46,8 @@ def found_documents(appeal: Appeal) -> QuerySet:
 
 
 def editable_documents(case: DisclosureRequest) -> list[Document]:
-    documents = prefetches.standing(case, "documents")
-    if appeal := redeciding(case):
+    documents = prefetches.active_rows(case, "documents")
+    if appeal := appeal_awaiting_redecision(case):
         return [document for document in documents if document.found_after_id == appeal.pk]
     return [document for document in documents if document.outcome_id is None]
 
@@ -55,18 +55,18 @@ def editable_documents(case: DisclosureRequest) -> list[Document]:
 def decided(referral: Referral) -> QuerySet:
     """Return the referral's documents that a decision already covers, except those found for a pending new decision."""
     documents = referral.documents.standing().exclude(outcome=None)
-    appeal = redeciding(referral.case)
+    appeal = appeal_awaiting_redecision(referral.case)
     return documents.exclude(found_after=appeal) if appeal else documents
 
 
 def referrals_after(appeal: Appeal) -> list[Referral]:
-    referrals = prefetches.standing(appeal.case, "referrals")
+    referrals = prefetches.active_rows(appeal.case, "referrals")
     return [referral for referral in referrals if referral.asked_on >= (appeal.ruled_on or date.max)]
 
 
 def awaited_referrals(case: DisclosureRequest) -> list[Referral]:
     """Return the unanswered referrals that the new decision after a ruling is waiting for."""
-    appeal = redeciding(case)
+    appeal = appeal_awaiting_redecision(case)
     return [referral for referral in referrals_after(appeal) if not referral.answered_on] if appeal else []
 
 
@@ -74,7 +74,7 @@ def proposed_parts(appeal: Appeal) -> list[DecryptedPart]:
     """Return the withheld parts that were entered with the documents found after the appeal's ruling."""
     return [
         DecryptedPart(document, row.opened("part"), row.ground, row.opened("reason"))
-        for document in prefetches.standing(appeal.case, "documents")
+        for document in prefetches.active_rows(appeal.case, "documents")
         if document.found_after_id == appeal.pk
         for row in prefetches.of(document, "withholdings")
     ]

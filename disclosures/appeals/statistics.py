@@ -5,7 +5,7 @@ from datetime import date
 
 from django.db.models import Exists, OuterRef
 
-from disclosures.appeals.current_decision import decision_in_force, last_revision, new_kind_of, result_words
+from disclosures.appeals.current_decision import decision_in_force, last_revision, new_kind_of, result_label_for
 from disclosures.appeals.rules import overturns
 from disclosures.models import Appeal, Outcome, OutcomeKind
 from nerima_core.common import fiscal_year
@@ -24,20 +24,20 @@ def results_after_appeal(year: int) -> list[tuple[str, str, str, int]]:
         Appeal.objects.standing().filter(ruled_on__range=days).select_related("case", "outcome__case", "filed_against")
     )
     others = Appeal.objects.standing().filter(outcome=OuterRef("outcome")).exclude(pk=OuterRef("pk"))
-    counts = Counter(_words(row, has_others=row.has_others) for row in rows.annotate(has_others=Exists(others)))
+    counts = Counter(_row_labels(row, has_others=row.has_others) for row in rows.annotate(has_others=Exists(others)))
     return [(*words, count) for words, count in sorted(counts.items())]
 
 
-def _words(appeal: Appeal, *, has_others: bool) -> tuple[str, str, str]:
+def _row_labels(appeal: Appeal, *, has_others: bool) -> tuple[str, str, str]:
     if appeal.outcome is None:
         return "不作為", appeal.get_ruling_display(), "―"
-    first = result_words(appeal.outcome, (appeal.filed_against or appeal.outcome).kind)
+    first = result_label_for(appeal.outcome, (appeal.filed_against or appeal.outcome).kind)
     kind = appeal.outcome.kind
     if overturns(appeal):
         kind = new_kind_of(appeal)
     elif appeal.outcome.is_replaced or has_others:  # only these cases need queries
         kind = _kind_in_force(appeal.outcome, appeal.ruled_on or date.max)
-    result = result_words(appeal.outcome, kind) if kind else "未決定"
+    result = result_label_for(appeal.outcome, kind) if kind else "未決定"
     return first, appeal.get_ruling_display(), result
 
 

@@ -55,13 +55,13 @@ def is_stayed(appeal: Appeal) -> bool:
     return any(stay.ended_on is None for stay in stays_in(appeal))
 
 
-def open_application(appeal: Appeal) -> AppealEvent | None:
+def open_stay_application(appeal: Appeal) -> AppealEvent | None:
     """Return the appeal's undecided application for a stay of execution, or None."""
     events = _since_application(appeal)
     return events[0] if events and not any(event.kind in STAY_DECISIONS for event in events) else None
 
 
-def owes_answer(appeal: Appeal) -> bool:
+def needs_stay_answer(appeal: Appeal) -> bool:
     """Return whether an application for a stay has been decided but the applicant has not been notified yet."""
     kinds = {event.kind for event in _since_application(appeal)}
     return not kinds.isdisjoint(STAY_DECISIONS) and EventKind.STAY_ANSWERED not in kinds
@@ -78,7 +78,7 @@ def third_party_appeals(outcome: Outcome) -> list[Appeal]:
 
     An appeal continues against the changed decision.
     """
-    appeals = [one for one in prefetches.standing(outcome.case, "appeals") if one.is_by_third_party]
+    appeals = [one for one in prefetches.active_rows(outcome.case, "appeals") if one.is_by_third_party]
     keys, earlier = {outcome.pk}, outcome
     while appeals and earlier.earlier and earlier.revision != Revision.SUPPLEMENT:
         earlier = earlier.earlier

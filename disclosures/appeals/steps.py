@@ -7,12 +7,12 @@ from django.urls import reverse
 
 from disclosures.appeals import hearing_steps, searches
 from disclosures.appeals.approval_bundles import LEADS
-from disclosures.appeals.current_decision import documents_of, kind_before, notice_of, result_words
-from disclosures.appeals.notices import owed
+from disclosures.appeals.current_decision import documents_of, kind_before, notice_of, result_label_for
+from disclosures.appeals.notices import required_notices
 from disclosures.appeals.pending_events import AppealWait, Expected, paper_stages, public_notice_wait, waits_of
-from disclosures.appeals.procedure_warnings import lateness, open_order, pending, why_moot
+from disclosures.appeals.procedure_warnings import late_filing_warning, open_order, pending_hearing_matters, why_moot
 from disclosures.appeals.rules import NOTICES, as_ruled, not_carried_out, overturns
-from disclosures.appeals.stays import last_stay, open_application
+from disclosures.appeals.stays import last_stay, open_stay_application
 from disclosures.cases import prefetches
 from disclosures.cases.steps.before_decision import awaiting_answers
 from disclosures.cases.steps.codes import StepCode
@@ -41,21 +41,21 @@ def appeals(progress: RequestProgress) -> Iterator[Step]:
         gives_way = has_work and next_step is not None and next_step.wait is not None
         for step in course:
             title = f"{step.title}（{number}件目）" if len(progress.appeals) > 1 else step.title
-            yield replace(_aside(step, gives_way), title=title, code=StepCode.APPEAL)
+            yield replace(_as_optional(step, gives_way), title=title, code=StepCode.APPEAL)
 
 
 def _steps(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
     yield Step(
         "審査請求の受付" if appeal.outcome_id else "不作為についての審査請求の受付",
         done=True,
-        note=f"{day_text(appeal.filed_on)}　{lateness(appeal)}".strip(),
+        note=f"{day_text(appeal.filed_on)}　{late_filing_warning(appeal)}".strip(),
         links=[] if appeal.ruled_on else progress.links("参加人を追加", "join_appeal", appeal.pk),
     )
     yield from _stay(progress, appeal)
-    yield from hearing_steps.stay_application(progress, appeal)
+    yield from hearing_steps.stay_application_steps(progress, appeal)
     moot, hearing = why_moot(appeal), list(_hearing(progress, appeal))
     if moot or (appeal.draft_ruling and not appeal.reported_on):  # a ruling without the review board comes next
-        hearing = [_aside(step) for step in hearing]
+        hearing = [_as_optional(step) for step in hearing]
     yield from hearing
     if appeal.ruled_on:
         title = "審査請求の取下げ" if appeal.is_withdrawn else f"裁決（{appeal.get_ruling_display()}）"
@@ -79,7 +79,7 @@ def _effect(appeal: Appeal) -> str:
     return "" if appeal.is_withdrawn else "　効力は、裁決書の送達により生じます。"
 
 
-def _aside(step: Step, is_aside: bool = True) -> Step:
+def _as_optional(step: Step, is_aside: bool = True) -> Step:
     """Return the step marked optional if `is_aside` and it is not done, so that it stays available but
     is not the next.
     """
@@ -92,7 +92,7 @@ def _stay(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
         links = [] if stay.ended_on else progress.links("解除を登録", "lift_stay", appeal.pk)
         yield Step("執行停止", done=True, note=f"{day_text(stay.order.happened_on)}から　{until}", links=links)
         yield from _notices(progress, appeal, LetterKind.STAY, *[LetterKind.STAY_ENDED] * stay.is_lifted)
-    elif appeal.is_by_third_party and not (appeal.ruled_on or open_application(appeal)):
+    elif appeal.is_by_third_party and not (appeal.ruled_on or open_stay_application(appeal)):
         button = progress.button("執行停止を登録", "stay_disclosure", appeal.pk)
         yield Step("執行停止", optional=True, note="裁決まで開示を止めるときに登録します。", button=button)
 
@@ -104,26 +104,30 @@ def _hearing(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
     """
     orders = list(_notices(progress, appeal, LetterKind.ORDER))
     is_mended = not (orders and open_order(prefetches.of(appeal, "appeal_events")))
-    yield from (_aside(step, is_mended) for step in orders)
-    yield from _waits(progress, appeal, Expected.CORRECTION)
-    defences = [_aside(step, bool(appeal.consulted_on)) for step in _notices(progress, appeal, LetterKind.DEFENCE)]
+    yield from (_as_optional(step, is_mended) for step in orders)
+    yield from _pending_event_steps(progress, appeal, Expected.CORRECTION)
+    defences = [
+        _as_optional(step, bool(appeal.consulted_on)) for step in _notices(progress, appeal, LetterKind.DEFENCE)
+    ]
     yield from defences
-    waits = "" if appeal.ruled_on else "".join(pending(appeal, progress.today))
+    waits = "" if appeal.ruled_on else "".join(pending_hearing_matters(appeal, progress.today))
     if not appeal.ruled_on:
-        yield from (_aside(step, bool(appeal.draft_ruling)) for step in hearing_steps.duties(progress, appeal))
-        yield from _waits(progress, appeal, Expected.REBUTTAL, Expected.ORAL_HEARING)
+        yield from (
+            _as_optional(step, bool(appeal.draft_ruling)) for step in hearing_steps.hearing_duty_steps(progress, appeal)
+        )
+        yield from _pending_event_steps(progress, appeal, Expected.REBUTTAL, Expected.ORAL_HEARING)
         note = waits or "補正命令、反論書、意見書、口頭意見陳述または併合があるときに登録します。"
         button = progress.button("経過を登録", "record_appeal_event", appeal.pk)
         yield Step("審理の経過", optional=True, note=note, button=button)
     if appeal.consulted_on or not appeal.ruled_on:
-        yield from (_aside(step, blocking_step(defences) is not None) for step in _consultation(progress, appeal))
+        yield from (_as_optional(step, blocking_step(defences) is not None) for step in _consultation(progress, appeal))
     # The Act fixes no order between concluding the hearing (終結) and the consultation (諮問), so the conclusion
     # becomes a required step only once the ruling is next.
     for step in _notices(progress, appeal, LetterKind.CONCLUSION):
         yield step if step.done else replace(step, optional=not appeal.reported_on, note=waits or step.note)
 
 
-def _waits(progress: RequestProgress, appeal: Appeal, *expected: Expected) -> Iterator[Step]:
+def _pending_event_steps(progress: RequestProgress, appeal: Appeal, *expected: Expected) -> Iterator[Step]:
     """Yield a step for each of the appeal's pending events of the `expected` kinds.
 
     The office need not wait for a party: a letter in progress takes precedence, and so does the wait for the review
@@ -134,7 +138,7 @@ def _waits(progress: RequestProgress, appeal: Appeal, *expected: Expected) -> It
         if wait.expected in expected:
             has_moved_on = bool(paper_stages(appeal)) or (is_with_board and progress.today <= wait.until)
             step = hearing_steps.wait_step(progress, appeal, wait)
-            yield _aside(step, has_moved_on and wait.expected is not Expected.REPORT)
+            yield _as_optional(step, has_moved_on and wait.expected is not Expected.REPORT)
 
 
 def _draft_ruling(progress: RequestProgress, appeal: Appeal, *, waits: bool) -> Iterator[Step]:
@@ -145,7 +149,7 @@ def _draft_ruling(progress: RequestProgress, appeal: Appeal, *, waits: bool) -> 
     links = progress.links("案を修正", "rule_appeal", appeal.pk)
     yield Step("裁決の案の作成", done=True, note="裁決書の決裁の日が、裁決した日になります。", links=links)
     for subject in progress.subjects(LetterKind.RULING, appeal=appeal):
-        yield _aside(progress.letter_step("裁決書の作成", subject, paper="裁決書"), waits)
+        yield _as_optional(progress.letter_step("裁決書の作成", subject, paper="裁決書"), waits)
     if overturns(as_ruled(appeal)):
         links = progress.links("決定の案を修正" if appeal.new_kind else "決定の案を入力", "redecide_appeal", appeal.pk)
         yield Step(
@@ -170,7 +174,7 @@ def _after_the_end(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
     links = progress.links("通知日のみ登録", "withdraw_consultation", appeal.pk)
     for subject in progress.subjects(LetterKind.CONSULTATION_DROPPED, appeal=appeal):
         step = progress.letter_step("審査会への諮問の取下げ", subject, told_on=appeal.board_told_on, links=links)
-        yield _aside(step, progress.is_closed)
+        yield _as_optional(step, progress.is_closed)
     notices = _notices(progress, appeal, LetterKind.RULING, LetterKind.CHANGE_TOLD)
     yield from sorted(notices, key=lambda step: step.wait is not None)
     told, decision = list(_notices(progress, appeal, LetterKind.RULING_TOLD)), list(_new_decision(progress, appeal))
@@ -191,9 +195,9 @@ def _consultation(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
     yield from _notices(progress, appeal, LetterKind.CONSULTATION_TOLD)
     if appeal.reported_on:
         yield Step("審査会の答申", done=True, note=day_text(appeal.reported_on))
-        yield from hearing_steps.after_the_report(progress, appeal)
+        yield from hearing_steps.board_duty_steps(progress, appeal)
     elif is_running and appeal.consulted_on:
-        yield from _waits(progress, appeal, Expected.REPORT)
+        yield from _pending_event_steps(progress, appeal, Expected.REPORT)
     elif is_running:
         yield Step("審査会の答申")
 
@@ -213,17 +217,17 @@ def _notices(progress: RequestProgress, appeal: Appeal, *kinds: LetterKind) -> I
                 title,
                 subject,
                 told_on=getattr(party, field),
-                paper_day=owed(party)[field] if is_owed_again else None,
+                paper_day=required_notices(party)[field] if is_owed_again else None,
                 paper=str(kind.label) if kind in _NAMED else "通知書",
                 links=progress.links("通知日のみ登録", "notify_party", party.pk),
             )
             if kind == LetterKind.RULING and not step.done:
-                yield _service(progress, step, progress.letter(subject, PaperStatus.ISSUED), party)
+                yield _ruling_service_step(progress, step, progress.letter(subject, PaperStatus.ISSUED), party)
             elif step.done or not why_barred(progress.case, kind):
                 yield step
 
 
-def _service(progress: RequestProgress, step: Step, letter: Letter | None, party: AppealParty) -> Step:
+def _ruling_service_step(progress: RequestProgress, step: Step, letter: Letter | None, party: AppealParty) -> Step:
     """Return the step for a written ruling (裁決書) that has yet to reach the party, by post or by public notice."""
     if letter and letter.stage == UNDELIVERED:
         step = _resending(progress, step, letter, party)
@@ -261,7 +265,7 @@ def _resending(progress: RequestProgress, step: Step, letter: Letter, party: App
     return replace(step, note=note, links=links, button=button if "issue_letter" in progress.may else None)
 
 
-def _answers(progress: RequestProgress) -> Iterator[Step]:
+def _awaited_referral_steps(progress: RequestProgress) -> Iterator[Step]:
     if referrals := searches.awaited_referrals(progress.case):
         links = [StepLink(referral.department.name, referral.get_absolute_url()) for referral in referrals]
         step = Step("裁決の後の照会", links=links, due=min(referral.due_on for referral in referrals))
@@ -304,15 +308,15 @@ def _new_decision(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
     is_owed = not is_barred and progress.case.appeals.filter(not_carried_out(), pk=appeal.pk).exists()
     status = PaperStatus.DRAFT if is_owed else PaperStatus.ISSUED
     begun = [one for one in subjects if progress.letter(one, status) or progress.letter(one, PaperStatus.ISSUED)]
-    if appeal == searches.redeciding(progress.case):
-        yield from _answers(progress)
+    if appeal == searches.appeal_awaiting_redecision(progress.case):
+        yield from _awaited_referral_steps(progress)
     if appeal.new_kind:
         links = [] if notice_of(appeal) else progress.links("決定を修正", "redecide_appeal", appeal.pk)
-        words = result_words(appeal.outcome, appeal.new_kind) + "の案" * appeal.has_draft
+        words = result_label_for(appeal.outcome, appeal.new_kind) + "の案" * appeal.has_draft
         note = day_text(appeal.new_decided_on) if appeal.new_decided_on else "通知書の決裁日に決定します。"
         yield Step(f"裁決に基づく決定（{words}）", done=True, note=note, links=links)
     is_to_enter = not appeal.new_kind and (len(subjects) > 1 or progress.case.kind == RequestKind.DISCLOSURE)
-    is_searched = appeal == searches.redeciding(progress.case) and _is_searched(progress, appeal)
+    is_searched = appeal == searches.appeal_awaiting_redecision(progress.case) and _is_searched(progress, appeal)
     if is_owed and ((is_to_enter and not begun) or (is_searched and not appeal.new_kind)):
         yield from _decision_to_enter(progress, appeal)
         yield Step(title)

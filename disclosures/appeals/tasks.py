@@ -8,19 +8,19 @@ from django.db.models.functions import Coalesce
 from django.urls import reverse
 
 from disclosures.appeals import searches
-from disclosures.appeals.next_actions import first_deed, next_deed, paper_fields, unsent_notices
-from disclosures.appeals.notices import owed
+from disclosures.appeals.next_actions import first_action_label, letter_task_fields, next_action_label, unsent_notices
+from disclosures.appeals.notices import required_notices
 from disclosures.appeals.pending_events import AppealWait, paper_stages, public_notice_wait, waits_of
 from disclosures.appeals.procedure_warnings import open_oral_hearing, owes_forwarding, why_moot
 from disclosures.appeals.rules import (
     CONCLUSION_TOLD,
     RULING_TOLD,
+    kept_for_statistics,
     not_carried_out,
-    only_counted,
     parties_of,
     unserved,
 )
-from disclosures.appeals.stays import STAY_DECISIONS, owes_answer
+from disclosures.appeals.stays import STAY_DECISIONS, needs_stay_answer
 from disclosures.cases import prefetches
 from disclosures.deadlines.notice_dates import deadline_runs
 from disclosures.models import Appeal, AppealEvent, AppealParty, DisclosureRequest, EventKind, RequestStatus
@@ -105,24 +105,24 @@ class AppealsUnderWay(TaskSource):
         # A reopened request needs a decision, whatever its appeal is waiting for.
         begun = [case for case in items if case.has_begun and case.status != RequestStatus.OPEN]
         prefetches.prefetch(begun, "appeals", "appeal_parties", "appeal_events", "letters", "outcomes")
-        prefetches.prefetch(list(filter(searches.redeciding, begun)), "referrals")
+        prefetches.prefetch(list(filter(searches.appeal_awaiting_redecision, begun)), "referrals")
         open_keys = set(open_appeals().filter(case__in=begun).values_list("pk", flat=True))
         fields: dict[DisclosureRequest, dict[str, Any]] = {
-            case: {"verb": first_deed(case), "state": ("submitted", "対応中")} for case in items
+            case: {"verb": first_action_label(case), "state": ("submitted", "対応中")} for case in items
         }
         for case in begun:
-            appeals = [appeal for appeal in prefetches.standing(case, "appeals") if appeal.pk in open_keys]
-            fields[case] |= _fields_of_row(case, appeals, self.day)
+            appeals = [appeal for appeal in prefetches.active_rows(case, "appeals") if appeal.pk in open_keys]
+            fields[case] |= _task_fields(case, appeals, self.day)
         return [self.line(case, **fields[case]) for case in items]
 
 
 def open_appeals() -> QuerySet:
     unserved_appeals = AppealParty.objects.standing().filter(unserved()).values("appeal")
-    appeals = Appeal.objects.standing().exclude(only_counted())
+    appeals = Appeal.objects.standing().exclude(kept_for_statistics())
     return appeals.filter(Q(ruled_on=None) | not_carried_out() | Q(pk__in=unserved_appeals))
 
 
-def _fields_of_row(case: DisclosureRequest, appeals: list[Appeal], today: date) -> dict[str, Any]:
+def _task_fields(case: DisclosureRequest, appeals: list[Appeal], today: date) -> dict[str, Any]:
     """Return the Task fields for the request's open appeals: the office's next action, or else what it awaits."""
     waits: list[AppealWait] = []
     if not any(map(unsent_notices, appeals)) and (referrals := searches.awaited_referrals(case)):
@@ -135,7 +135,7 @@ def _fields_of_row(case: DisclosureRequest, appeals: list[Appeal], today: date) 
             continue
         own = list(waits_of(appeal, today))
         if not own or _has_work(appeal):
-            return paper_fields(case, appeals) or {"verb": next_deed(appeal)}
+            return letter_task_fields(case, appeals) or {"verb": next_action_label(appeal)}
         waits += own
     if not waits:
         return {"verb": "決裁の状況を確認する", "detail": "書類の決裁を待っています。", "is_awaited": True}
@@ -152,10 +152,10 @@ def _fields_of_row(case: DisclosureRequest, appeals: list[Appeal], today: date) 
 def _has_work(appeal: Appeal) -> bool:
     parties = parties_of(appeal)
     if appeal.ruled_on:
-        to_serve = [party for party in parties if RULING_TOLD in owed(party) and not party.ruling_told_on]
+        to_serve = [party for party in parties if RULING_TOLD in required_notices(party) and not party.ruling_told_on]
         return not all(map(public_notice_wait, to_serve))
     events = prefetches.of(appeal, "appeal_events")
     unsent = unsent_notices(appeal) - {CONCLUSION_TOLD}
     hearing = open_oral_hearing(events)
-    has_duty = owes_forwarding(appeal) or owes_answer(appeal) or (hearing and not hearing.due_on)
+    has_duty = owes_forwarding(appeal) or needs_stay_answer(appeal) or (hearing and not hearing.due_on)
     return bool(unsent or has_duty or paper_stages(appeal) or appeal.draft_ruling or why_moot(appeal))

@@ -12,12 +12,12 @@ from django.utils import timezone
 from django.views.decorators.http import require_GET
 
 from disclosures.appeals import forms, part_rulings
-from disclosures.appeals.board_opinions import read_report
-from disclosures.appeals.current_decision import DecryptedPart, changes, new_kind_of, parts_after, result_words
+from disclosures.appeals.board_opinions import read_board_opinion
+from disclosures.appeals.current_decision import DecryptedPart, changes, new_kind_of, parts_after, result_label_for
 from disclosures.appeals.effective_dates import effective_on, notice_methods
-from disclosures.appeals.event_labels import EVENT_WORDS
-from disclosures.appeals.notices import owed, wait_of
-from disclosures.appeals.procedure_warnings import lateness, omissions, pending, why_moot
+from disclosures.appeals.event_labels import EVENT_LABELS
+from disclosures.appeals.notices import required_notices, third_party_period
+from disclosures.appeals.procedure_warnings import late_filing_warning, omissions, pending_hearing_matters, why_moot
 from disclosures.appeals.review_board import ReviewBoardMixin
 from disclosures.appeals.rules import NOTICES, overturns, parties_of
 from disclosures.appeals.services import course, hearing, parties, public_notices, reversals
@@ -92,16 +92,19 @@ def appeals_shown(case: DisclosureRequest, *, reads: bool) -> list[ShownAppeal]:
     Texts and names are decrypted only if `reads` is true.
     """
     found = []
-    for row in prefetches.standing(case, "appeals"):
+    for row in prefetches.active_rows(case, "appeals"):
         theirs = parties_of(row)
-        wait = max(filter(None, map(wait_of, theirs)), default=None)
+        wait = max(filter(None, map(third_party_period, theirs)), default=None)
         earliest = (execution_earliest(policy_of(case), wait.runs_from), wait.article) if wait else None
         shown = [_party(party, reads=reads) for party in theirs]
-        warnings = [*filter(None, [lateness(row)]), *([] if row.ruled_on else pending(row, timezone.localdate()))]
+        warnings = [
+            *filter(None, [late_filing_warning(row)]),
+            *([] if row.ruled_on else pending_hearing_matters(row, timezone.localdate())),
+        ]
         events = [(one, opened(one, "note", reads=reads)) for one in prefetches.of(row, "appeal_events")]
         claim, summary = (opened(row, name, reads=reads) for name in ("claim", "report_summary"))
         advised, decision = (
-            part_rulings.opened_names(row, part_rulings.REPORTED) if reads else [],
+            part_rulings.disclosed_part_names(row, part_rulings.REPORTED) if reads else [],
             _decision(row, reads=reads),
         )
         found.append(ShownAppeal(row, claim, shown, earliest, warnings, events, summary, advised, decision))
@@ -111,9 +114,9 @@ def appeals_shown(case: DisclosureRequest, *, reads: bool) -> list[ShownAppeal]:
 def _decision(appeal: Appeal, *, reads: bool) -> ShownDecision | None:
     if appeal.outcome is None or not overturns(appeal):
         return None
-    words = result_words(appeal.outcome, kind) if (kind := new_kind_of(appeal)) else "未了"
+    words = result_label_for(appeal.outcome, kind) if (kind := new_kind_of(appeal)) else "未了"
     if appeal.has_draft:
-        words = f"{result_words(appeal.outcome, appeal.new_kind)}の案（決裁前）"
+        words = f"{result_label_for(appeal.outcome, appeal.new_kind)}の案（決裁前）"
     shown, withheld = changes(appeal) if reads else ([], [])
     parts = parts_after(appeal) if reads else []
     return ShownDecision(words, not hearing.why_not_redecidable(appeal), parts, shown, withheld)
@@ -121,7 +124,7 @@ def _decision(appeal: Appeal, *, reads: bool) -> ShownDecision | None:
 
 def _party(party: AppealParty, *, reads: bool) -> ShownParty:
     name = "請求者" if party.is_requester else opened(party.third_party or party, "name", reads=reads) or "第三者"
-    notices = [(NOTICES[field], getattr(party, field)) for field in owed(party)]
+    notices = [(NOTICES[field], getattr(party, field)) for field in required_notices(party)]
     return ShownParty(party, name, notices, opened(party, "agent_name", reads=reads))
 
 
@@ -144,7 +147,7 @@ class FileAppealView(ReviewBoardMixin, RowFormView):
             hearing.record_appeal_event(
                 appeal, kind=EventKind.STAY_ASKED, happened_on=appeal.filed_on, on=self.today, actor=self.user
             )
-        if late := lateness(appeal):
+        if late := late_filing_warning(appeal):
             messages.warning(self.request, late)
         return appeal
 
@@ -212,10 +215,10 @@ class RecordAppealEventView(RowFormView):
     def get_form(self, form_class: type[forms.AppealEventForm] | None = None) -> forms.AppealEventForm:
         form: forms.AppealEventForm = super().get_form(form_class)
         kind = self.url_query.get("kind", "")
-        if kind in EVENT_WORDS:
+        if kind in EVENT_LABELS:
             form.narrow_to(kind)
             self.heading = str(EventKind(kind).label)
-            self.submit_label = EVENT_WORDS[kind].button
+            self.submit_label = EVENT_LABELS[kind].button
         return form
 
 
@@ -332,7 +335,7 @@ def appeal_report_pdf(request: HttpRequest, pk: int, row: int) -> HttpResponse:
     case = find_request(request, "appeal_report_pdf", pk)
     appeal: Any = get_object_or_404(case.appeals.standing().exclude(report_file=None), pk=row)
     with errors_to_message(request):
-        content = read_report(appeal, appeal.report_file, actor=cast(User, request.user))
+        content = read_board_opinion(appeal, appeal.report_file, actor=cast(User, request.user))
         return download(content, f"{case.number}の答申書.pdf", "application/pdf")
     return redirect(case)
 
@@ -348,8 +351,8 @@ class RuleAppealView(RowFormView):
 
     def page_context(self, form: Any) -> dict[str, Any]:
         if why_moot(self.object):  # a dismissal (却下) follows, which needs no hearing
-            return {"warnings": pending(self.object, self.today)}
-        return {"warnings": [*filter(None, [lateness(self.object)]), *omissions(self.object, self.today)]}
+            return {"warnings": pending_hearing_matters(self.object, self.today)}
+        return {"warnings": [*filter(None, [late_filing_warning(self.object)]), *omissions(self.object, self.today)]}
 
     def get_success_message(self, result: Appeal) -> str:
         return "裁決の案を保存しました。" if result.draft_ruling else super().get_success_message(result)

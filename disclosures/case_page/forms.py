@@ -27,7 +27,7 @@ from disclosures.letters import blanks, defaults, values
 from disclosures.letters.facts import senders_of
 from disclosures.letters.forms import CORRECTS, VALUE, LetterForm
 from disclosures.letters.redraft_merge import FACTS, SET_ASIDE
-from disclosures.letters.refusal_reasons import says_nothing
+from disclosures.letters.refusal_reasons import is_boilerplate_reason
 from disclosures.letters.services.encrypted_texts import decrypt_letter
 from disclosures.letters.validation import IN_CASE
 from disclosures.models import DisclosureRequest, Document, Letter, Method, Outcome, OutcomeKind, Withholding
@@ -131,7 +131,7 @@ class DecisionForm(NumberForm, DecideRequestForm):
     def opinions(self) -> list[tuple[str, str]]:
         """Return (label, text) pairs to show beside the form: each department's answer, and the parts to withhold."""
         lines = []
-        for referral in prefetches.standing(self.case, "referrals"):
+        for referral in prefetches.active_rows(self.case, "referrals"):
             if referral.answered_on:
                 held = "保有あり" if referral.is_held else "保有なし"
                 lines.append((referral.department.name, f"{held}　{referral.opened('opinion')}"))
@@ -153,7 +153,7 @@ def _values_of(draft: Outcome) -> dict[str, object]:
     return {**values, **draft.draft_scope, "documents": [str(pk) for pk in draft.draft_scope["documents"]]}
 
 
-class FoundForm(DocumentsForm):
+class FoundDocumentsForm(DocumentsForm):
     """A form for the undecided documents and their withheld parts. It is bound only if the user has changed them.
 
     If another user has changed them since the page was opened, it shows that version and sets `is_replaced`.
@@ -171,7 +171,7 @@ class FoundForm(DocumentsForm):
         tables = [one for one in self.visible_fields() if self["seen"].data == seen]
         self.is_bound = any(_cells(one, one.data) != _cells(one, one.initial) for one in tables)
         self.is_open = self.is_bound or self.is_replaced or any(TO_FILL in one["reason"] for one in rows["withheld"])
-        self.is_open |= any(says_nothing(part["reason"]) for part in rows["withheld"])
+        self.is_open |= any(is_boilerplate_reason(part["reason"]) for part in rows["withheld"])
 
     def saved_texts(self) -> dict[str, str]:
         """Return each table's stored rows as text, in the format that `common.submitted_input` uses for user input."""
@@ -272,7 +272,7 @@ class RowsForm(LetterForm):
         for name, text in ((name, str(text).replace("\r\n", "\n")) for name, text in sent.items()):
             plain = plain_name(name)
             label = _split(self.drafted.get(plain, ""))[0] if plain.startswith("line_") else ""
-            if name not in (plain, _named_after(plain, label + text)):
+            if name not in (plain, _with_checksum(plain, label + text)):
                 edited[plain] = text
         return edited
 
@@ -282,7 +282,7 @@ class RowsForm(LetterForm):
         If a different decision drafts a different text, the name changes, so the old input does not overwrite it.
         """
         is_text = field_name.startswith(_NAMED_AFTER_TEXT)
-        return _named_after(field_name, self.drafted[field_name]) if is_text else field_name
+        return _with_checksum(field_name, self.drafted[field_name]) if is_text else field_name
 
     def _add_fields(self, place: int, known: defaults.Defaults, names: Iterator[str]) -> Iterator[str]:
         line, name = self.lines[place], f"line_{place}"
@@ -351,7 +351,7 @@ class RowsForm(LetterForm):
         return LetterFormRow(label, value, "" if is_typed else source, fields, is_typed)
 
 
-def _named_after(name: str, text: str) -> str:
+def _with_checksum(name: str, text: str) -> str:
     return f"{name}_{crc32(text.encode()):x}"
 
 

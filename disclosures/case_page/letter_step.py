@@ -16,7 +16,7 @@ from django.forms import BaseForm
 from django.http import QueryDict
 
 from disclosures.case_page import sender_settings
-from disclosures.case_page.forms import ROW_PREFIXES, DecisionForm, FoundForm, NumberForm, RowsForm, plain_name
+from disclosures.case_page.forms import ROW_PREFIXES, DecisionForm, FoundDocumentsForm, NumberForm, RowsForm, plain_name
 from disclosures.case_page.services import finish_letter
 from disclosures.cases.prefetches import UNSAVED
 from disclosures.decisions import decision_warnings as decision_cautions
@@ -67,7 +67,7 @@ class LetterStep(FormStep):
         self.sender_fields = {} if self.stored else sender_settings.fields_for(self.user)
         self.opened = self._form(None, {"kind": kind} if (kind := self.request.GET.get(KIND)) else None)
         self.form = self._form(self.sent or served_values(self.opened))
-        self.found = FoundForm(self.sent, case=self.case) if self.decides else None
+        self.found = FoundDocumentsForm(self.sent, case=self.case) if self.decides else None
         self.lock = str(self.stored.lock) if self.stored else ""
         # Another user has saved the letter since this page was opened.
         self.is_overtaken = bool(self.sent) and self.sent.get("lock", "") != self.lock
@@ -104,7 +104,7 @@ class LetterStep(FormStep):
             return form
         return self._form(served_values(form) | {"kind": form.suggested_kind})
 
-    def _forms(self) -> list[NumberForm | FoundForm]:
+    def _forms(self) -> list[NumberForm | FoundDocumentsForm]:
         return [self.previewed, self.found] if self.found and self.found.is_bound else [self.previewed]
 
     def _rows(self, letter: Letter, sent: QueryDict) -> RowsForm:
@@ -151,7 +151,11 @@ class LetterStep(FormStep):
 
     def _doubts(self, letter: Letter) -> str:
         """Return a digest of the warnings about the decision's reasons, or "" if there are none."""
-        said = "".join(refusal_reasons.doubts(letter, encrypted_texts.decrypt_letter(letter))) if self.decides else ""
+        said = (
+            "".join(refusal_reasons.reason_warnings(letter, encrypted_texts.decrypt_letter(letter)))
+            if self.decides
+            else ""
+        )
         return said and self.case.key.digest(said.encode())
 
     def _saved_letter(self) -> Letter:
@@ -202,7 +206,7 @@ class LetterStep(FormStep):
                 apply_edits(letter, **{name: one for name, one in rows.arguments().items() if name != "lock"})
         words = encrypted_texts.decrypt_letter(letter)
         left, warnings = gaps_to_mend(letter, words), list(letter_warnings.warnings_of(letter, words))
-        warnings += layout_omissions.warnings_of(LETTERS, letter, {})
+        warnings += layout_omissions.omission_warnings(LETTERS, letter, {})
         if self.decides and (draft := letter.outcome):
             warnings += decision_cautions.warnings_of(letter.case, draft.kind, draft.decided_on)
         entries = rows.rows([*gaps, *left], has_all=letter.kind != LetterKind.DECISION)

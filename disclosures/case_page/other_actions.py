@@ -13,9 +13,9 @@ from disclosures.appeals import searches
 from disclosures.appeals.rules import IN_THE_PROCEEDINGS, parties_of
 from disclosures.appeals.stays import is_stayed
 from disclosures.cases.steps.progress import RequestProgress
-from disclosures.deadlines.notice_dates import left_on
+from disclosures.deadlines.notice_dates import date_if_sent
 from disclosures.decisions.outcomes import is_decided_in_full, under_revision, words_of
-from disclosures.execution.handover_plans import Plan
+from disclosures.execution.handover_plans import HandoverPlan
 from disclosures.execution.services.returns import is_posted
 from disclosures.kinds import RequestKind
 from disclosures.models import ENDINGS, Appeal, AppealParty, Letter, LetterKind, Method, Outcome, OutcomeKind, Referral
@@ -25,7 +25,7 @@ from nerima_core.dispatches.case_page import OtherAction
 from nerima_core.dispatches.models import UNDELIVERED
 
 # Actions on the decision deadline. A further decision has no deadline to extend or suspend.
-OF_THE_TERM = {"extend_request", "extend_again", "notify_mass", "take_back_extension", "ask_request_correction"}
+DEADLINE_ACTIONS = {"extend_request", "extend_again", "notify_mass", "take_back_extension", "ask_request_correction"}
 
 
 def _is_extended(now: RequestProgress) -> bool:
@@ -41,26 +41,26 @@ def _is_undecided(now: RequestProgress) -> bool:
 
 
 def _answers(now: RequestProgress) -> list[Referral]:
-    if appeal := searches.redeciding(now.case):
+    if appeal := searches.appeal_awaiting_redecision(now.case):
         return [referral for referral in searches.referrals_after(appeal) if referral.answered_on]
     decided = {one.referral_id for one in now.rows("documents") if one.outcome_id}
     return [one for one in now.rows("referrals") if one.answered_on and one.pk not in decided]
 
 
-def _left(now: RequestProgress) -> list[Letter]:
+def _sent_letters(now: RequestProgress) -> list[Letter]:
     return [one for one in now.letters if one.sent_on or one.stage == UNDELIVERED]
 
 
-def _unused(now: RequestProgress) -> list[Outcome]:
+def _removable_outcomes(now: RequestProgress) -> list[Outcome]:
     if not now.outcomes or now.case.lapsed_on:
         return []
     used = {one.outcome_id for one in (*now.rows("executions"), *now.appeals)}
-    used |= {one.outcome_id for one in _left(now) if one.kind in (LetterKind.DECISION, LetterKind.TRANSFER)}
+    used |= {one.outcome_id for one in _sent_letters(now) if one.kind in (LetterKind.DECISION, LetterKind.TRANSFER)}
     is_free = under_revision(now.case) is None
     return [one for one in now.outcomes if one.pk not in used and (is_free or one.kind == OutcomeKind.REVOKED)]
 
 
-def _untold(now: RequestProgress) -> list[Outcome]:
+def _unnotified_outcomes(now: RequestProgress) -> list[Outcome]:
     return [one for one in now.outcomes if not one.notified_on and one.kind not in ENDINGS]
 
 
@@ -78,7 +78,7 @@ def _has_postings(now: RequestProgress) -> bool:
 
 
 def _open_to_application(now: RequestProgress) -> list[Outcome]:
-    plans = [Plan(outcome, now.today) for outcome in now.outcomes]
+    plans = [HandoverPlan(outcome, now.today) for outcome in now.outcomes]
     return [plan.outcome for plan in plans if plan.is_offered and (plan.due_documents or not plan.documents)]
 
 
@@ -91,11 +91,11 @@ def _revisable(now: RequestProgress) -> list[Outcome]:
     return [] if now.case.lapsed_on else [one for one in told if not (one.is_replaced or one.awaits)]
 
 
-BENDS = (
+OTHER_ACTIONS = (
     OtherAction("extend_request", "期限までに決定できない", "期限の延長", _may_extend),
     OtherAction("notify_mass", "文書が著しく大量である", "期限の特例", _may_extend),
     OtherAction("extend_again", "延長した期限までにも決定できない", "期限の再延長",
-         lambda now: bool(left_on(now.case, "extended_on"))),
+         lambda now: bool(date_if_sent(now.case, "extended_on"))),
     OtherAction("extend_request", "延長の内容を修正する", "延長の編集", lambda now: bool(now.case.extended_on)),
     OtherAction("notify_mass", "特例の内容を修正する", "期限の特例の編集", lambda now: bool(now.case.mass_notified_on)),
     OtherAction("take_back_extension", "延長や特例を誤って登録した", "延長・期限の特例の取消し", _is_extended),
@@ -111,10 +111,10 @@ BENDS = (
     OtherAction("edit_documents", "裁決の後に、文書が見つかった", "対象文書の追加", lambda now: not now.is_open),
     OtherAction("return_referral", "所管課の回答が不十分である", "回答の差戻し", _answers),
     OtherAction("decide_request", "移送をする、通知書を別に作成する", "決定のみの登録"),
-    OtherAction("notify_outcome", "決定を別の方法で通知した", "通知日の登録", _untold),
+    OtherAction("notify_outcome", "決定を別の方法で通知した", "通知日の登録", _unnotified_outcomes),
     OtherAction("withdraw_request", "請求者が請求を取り下げた", "取下げ", lambda now: not under_revision(now.case)),
     OtherAction("remove_outcome", "通知する前に、取下げまたは延長が必要になった", "未送付の決定の取消し",
-         lambda now: [one for one in _unused(now) if one in _untold(now)]),
+         lambda now: [one for one in _removable_outcomes(now) if one in _unnotified_outcomes(now)]),
     OtherAction("look_at_requester", "請求者が転居した、氏名や住所を誤って入力した", "請求者の氏名・住所の編集",
          lambda now: "edit_requester" in now.may, "?for=edit"),
     OtherAction(
@@ -130,11 +130,11 @@ BENDS = (
     OtherAction("record_request_return", "送付した書類や写しが戻ってきた", "返戻の登録", _has_postings),
     OtherAction("record_application", "実施の方法や日の申出があった", "申出の登録", _open_to_application),
     OtherAction("strike_out_request", "同じ請求を二重に入力した", "受付の取消し",
-         lambda now: not (_left(now) or now.appeals or any(one.notified_on for one in now.outcomes))),
+         lambda now: not (_sent_letters(now) or now.appeals or any(one.notified_on for one in now.outcomes))),
     OtherAction("correct_request_day", "請求のあった日を誤って入力した", "請求のあった日の訂正"),
     OtherAction("edit_request", "受付の内容を誤って入力した", "受付票の編集"),
     OtherAction("remove_outcome", "決定や取下げを誤って登録した", "登録の取消し",
-         lambda now: [one for one in _unused(now) if one not in _untold(now)]),
+         lambda now: [one for one in _removable_outcomes(now) if one not in _unnotified_outcomes(now)]),
     OtherAction("file_appeal", "決定に審査請求があった", "審査請求の受付",
          lambda now: [one for one in now.outcomes if one.notified_on]),
     OtherAction("file_inaction_appeal", "決定しないことに審査請求があった", "不作為の審査請求", _is_undecided),

@@ -8,7 +8,7 @@ from dataclasses import replace
 from django import forms
 from django.utils import timezone
 
-from disclosures.letters.services.encrypted_texts import decrypt_letter, seal_words
+from disclosures.letters.services.encrypted_texts import decrypt_letter, encrypt_letter
 from disclosures.models import Letter
 from nerima_core.common import municipality
 from nerima_core.organization import rules, services
@@ -67,7 +67,7 @@ def preview_signer(letter: Letter, given: Mapping[str, str]) -> None:
     """Add the entered name to an unsaved letter's issuer, if the issuer is the municipality's head."""
     words = decrypt_letter(letter)
     if given.get("head_name") and words["issuer"] == organ_name():
-        seal_words(letter, words | {"issuer": f"{words['issuer']}　{given['head_name']}"})
+        encrypt_letter(letter, words | {"issuer": f"{words['issuer']}　{given['head_name']}"})
 
 
 def _contact(given: Mapping[str, str]) -> dict[str, str]:

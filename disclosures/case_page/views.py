@@ -17,11 +17,11 @@ from disclosures.case_page.execution import ExecuteAndClose
 from disclosures.case_page.letter_step import KIND, LetterStep
 from disclosures.case_page.paper_steps import paper_state, with_paper_steps, without_barred_sending
 from disclosures.cases import prefetches
-from disclosures.cases.current_subject import present_subject
+from disclosures.cases.current_subject import current_subject_text
 from disclosures.cases.steps import steps_of
-from disclosures.cases.steps.before_decision import answering
+from disclosures.cases.steps.before_decision import department_steps
 from disclosures.cases.steps.codes import StepCode
-from disclosures.cases.steps.pending_events import present_wait
+from disclosures.cases.steps.pending_events import current_wait
 from disclosures.cases.steps.progress import RequestProgress
 from disclosures.cases.views import case as panels
 from disclosures.cases.views.answering import REQUESTS, find_open, find_request
@@ -39,7 +39,7 @@ from disclosures.requesters.services.people import note_visit
 from disclosures.requesters.views.guarding import confidential
 from nerima_core.common.request_cache import remember, with_request_cache
 from nerima_core.common.views import htmx_redirect
-from nerima_core.dispatches.case_page import CHANGE, Desk, leading
+from nerima_core.dispatches.case_page import CHANGE, CasePage, with_next_step
 from nerima_core.dispatches.models import Approval, Status
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services.approvals import ApprovalState
@@ -94,16 +94,16 @@ def _respond(request: SignedInRequest, case: DisclosureRequest) -> HttpResponse:
         return render(request, "disclosures/erased_request.html", context | panels.read(request, case, panels.ERASED))
     for action in may:  # cached so that a step need not load the request again
         remember(find_request, case, request, action, case.pk)
-    for letter in prefetches.every(case, "letters"):
+    for letter in prefetches.all_rows(case, "letters"):
         remember(stored_letter, letter, letter.pk)
     if rules.may(request.user, "view_request_outcome"):
-        return RequestDesk(request, case, may).respond()
+        return RequestCasePage(request, case, may).respond()
     own = panels.read(request, case, panels.SUMMARY)  # a department sees nothing of the decision
-    steps = answering(own["referrals"], case.status == RequestStatus.OPEN)
+    steps = department_steps(own["referrals"], case.status == RequestStatus.OPEN)
     return render(request, "disclosures/request.html", context | own | {"steps": steps})
 
 
-class RequestDesk(Desk[Letter]):
+class RequestCasePage(CasePage[Letter]):
     advance_route, template_name = "advance_request", "disclosures/request.html"
     kind, parameter, offers_issued = LETTERS, "letter", True
     link_to = staticmethod(other_actions.link_to)
@@ -114,14 +114,14 @@ class RequestDesk(Desk[Letter]):
         self.papers, self.may_issue = self.progress.letters, "issue_letter" in self.may
         steps, change = steps_of(self.case, self.may, today), self.progress.button("変更", "decide_request")
         self.is_appealed = blocking_step(one for one in steps if one.code == StepCode.APPEAL) is not None
-        self.wait = present_wait(steps)
+        self.wait = current_wait(steps)
         is_asked = CHANGE in self.query and (draft or KIND in self.query) and self.asked in (None, letter_of(draft))
         if is_asked and change and self.query.get("step", change.url) == change.url:
             step = next((one for one in steps if one.code in _DECIDING), Step("決定案の変更", paper=letter_of(draft)))
-            return leading(steps, step, change)
+            return with_next_step(steps, step, change)
         for _, term, url in self.unusual:
             if url == self.query.get(_OPEN) and Route.of(url).name in _RECEIPTS:
-                return leading(steps, Step(term), Button(term, url))
+                return with_next_step(steps, Step(term), Button(term, url))
         is_dismissed = draft and draft.kind == OutcomeKind.DISMISSED  # a dismissal waits for no other step
         steps = sorted(steps, key=lambda one: one.is_open and one.code not in _DECIDING) if is_dismissed else steps
         return without_barred_sending(self.with_paper(steps) or steps)
@@ -146,7 +146,7 @@ class RequestDesk(Desk[Letter]):
     def page_context(self, steps: list[Step], shown: dict[str, Any]) -> dict[str, Any]:
         case, is_writing = self.case, isinstance(shown.get("view"), LetterStep)
         context = panels.read(self.request, case, (*panels.SUMMARY, *panels.COURSE)) | {"case": case, "may": self.may}
-        asked = {"subject": context["subject"] and present_subject(case)}
+        asked = {"subject": context["subject"] and current_subject_text(case)}
         body = render_to_string("disclosures/desk/_summary.html", context | asked)
         now = current_step(steps)
         changeable = filter(is_changeable, reversed(self.progress.outcomes) if "remove_outcome" in self.may else ())
@@ -176,8 +176,10 @@ class RequestDesk(Desk[Letter]):
 
     @cached_property
     def unusual(self) -> list[tuple[str, str, str]]:
-        barred = other_actions.OF_THE_TERM if is_decided_in_full(self.case) else ()
-        found = list(self.bends([one for one in other_actions.BENDS if one.action not in barred], self.progress))
+        barred = other_actions.DEADLINE_ACTIONS if is_decided_in_full(self.case) else ()
+        found = list(
+            self.bends([one for one in other_actions.OTHER_ACTIONS if one.action not in barred], self.progress)
+        )
         if "decide_request" in self.may and OutcomeKind.DISMISSED in outcomes_of(self.case):
             url = f"{self.case.get_absolute_url()}?{CHANGE}=1&{KIND}={OutcomeKind.DISMISSED}"
             found.append(("補正がされないなど、請求が不適法である", "却下", url))

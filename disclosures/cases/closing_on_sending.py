@@ -22,13 +22,13 @@ from nerima_core.organization import rules
 _REFUSALS = {point.code: point.refusal for point in POINTS}
 
 
-def usual_years(case: DisclosureRequest) -> int | None:
+def default_retention_years(case: DisclosureRequest) -> int | None:
     """Return the default retention period in years: the request's own, or else that of the last closed similar request.
 
     A similar request has the same kind, and has an appeal only if this one does. Returns None if there is none.
     """
     is_appealed = Exists(Appeal.objects.standing().filter(case=OuterRef("pk")))
-    like = is_appealed if prefetches.standing(case, "appeals") else ~is_appealed
+    like = is_appealed if prefetches.active_rows(case, "appeals") else ~is_appealed
     closed = DisclosureRequest.objects.filter(like, kind=case.kind, closed_on__isnull=False)
     return (
         case.retention_years or closed.order_by("-closed_on", "-pk").values_list("retention_years", flat=True).first()
@@ -39,7 +39,7 @@ def years_field(case: DisclosureRequest) -> forms.Field:
     """Return an optional retention period field. Filling it in makes the form close the request too."""
     field: forms.Field = deepcopy(CloseForm.base_fields["retention_years"])
     field.required = False
-    field.initial = usual_years(case)
+    field.initial = default_retention_years(case)
     field.help_text = "残る手続がないときは、あわせて請求を終了します。終了しないときは、空欄にします。"
     return field
 
@@ -63,7 +63,7 @@ def is_last_notice(outcome: Outcome) -> bool:
     """Return whether sending this decision's notice is the last thing to do before the request can be closed."""
     if outcome.kind in SHOWING | ACCEPTING:
         return False
-    others = [other for other in prefetches.standing(outcome.case, "outcomes") if other != outcome]
+    others = [other for other in prefetches.active_rows(outcome.case, "outcomes") if other != outcome]
     return all(other.notified_on for other in others) and _lacks_only(outcome.case, "notice")
 
 
@@ -75,7 +75,7 @@ def lacks_only_money(case: DisclosureRequest, on: date) -> bool:
 
 
 def _is_last_service(letter: Letter) -> bool:
-    parties = prefetches.standing(letter.case, "appeal_parties")
+    parties = prefetches.active_rows(letter.case, "appeal_parties")
     others = [party for party in parties if party.appeal_id == letter.appeal_id and party.pk != letter.party_id]
     return all(party.ruling_told_on for party in others) and _lacks_only(letter.case, "ruling_notice")
 
@@ -87,7 +87,7 @@ def _lacks_only(case: DisclosureRequest, point: str) -> bool:
 
 
 def has_open_letters(case: DisclosureRequest, besides: Letter | None = None) -> bool:
-    others = [letter for letter in prefetches.every(case, "letters") if letter != besides]
+    others = [letter for letter in prefetches.all_rows(case, "letters") if letter != besides]
     return any(other.status == PaperStatus.DRAFT or other.stage in (Status.ISSUED, UNDELIVERED) for other in others)
 
 

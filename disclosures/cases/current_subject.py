@@ -10,18 +10,18 @@ from disclosures.models import DisclosureRequest, OutcomeKind, RequestStatus
 from nerima_core.common.wareki import format_date
 
 
-def present_subject(case: DisclosureRequest, until: date = date.max) -> str:
+def current_subject_text(case: DisclosureRequest, until: date = date.max) -> str:
     """Return the request's subject as worded on the day `until`, with a note for a correction and each partial
     withdrawal.
 
     It includes no document title, because a letter may have to keep a document secret.
     """
     subject, lines, mended_on = case.opened("subject"), [], date.min
-    for mended in prefetches.standing(case, "corrections"):
+    for mended in prefetches.active_rows(case, "corrections"):
         if mended.wording and mended.corrected_on <= until:
             subject, mended_on = mended.opened("wording"), mended.corrected_on
             lines = [f"（{format_date(mended_on)}の補正後の内容）"]
-    for row in prefetches.standing(case, "outcomes") if case.status != RequestStatus.WITHDRAWN else ():
+    for row in prefetches.active_rows(case, "outcomes") if case.status != RequestStatus.WITHDRAWN else ():
         if row.kind == OutcomeKind.WITHDRAWN and row.decided_on <= until:
             remaining, part = row.opened("remaining") if mended_on <= row.decided_on else "", row.opened("part")
             subject, day = remaining or subject, format_date(row.decided_on)

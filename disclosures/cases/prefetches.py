@@ -49,9 +49,9 @@ def prefetch(cases: Sequence[DisclosureRequest], *names: str) -> None:
     lookups = [Prefetch(one, _joined(_all(one), one), to_attr=f"prefetched_{one}") for one in names or RELATIONS]
     prefetch_related_objects(cases, *lookups)
     for case in () if names else cases:
-        case.read_once = _kept(case)
+        case.read_once = _case_cache(case)
         for name in RELATIONS:
-            remember(_stored, every(case, name), case, name)
+            remember(_stored, all_rows(case, name), case, name)
 
 
 def prefetch_decided(cases: Sequence[DisclosureRequest]) -> None:
@@ -92,27 +92,27 @@ def prefetch_page(case: DisclosureRequest) -> None:
 
 
 def _link_rows(case: DisclosureRequest) -> None:
-    case.read_once = _kept(case)
-    rows = {(type(row), row.pk): row for name in _OF_THE_PAGE for row in every(case, name)}
+    case.read_once = _case_cache(case)
+    rows = {(type(row), row.pk): row for name in _OF_THE_PAGE for row in all_rows(case, name)}
     for row in rows.values():
         for field in row._meta.concrete_fields:
             if field.is_relation and (other := rows.get((field.related_model, getattr(row, field.attname)))):
                 setattr(row, field.name, other)
 
 
-def once[T](case: DisclosureRequest, key: Hashable, read: Callable[[], T]) -> T:
+def cached_read[T](case: DisclosureRequest, key: Hashable, read: Callable[[], T]) -> T:
     """Return `read()`, cached under `key` for this disclosure request.
 
     The result is cached only if all of the request's rows were prefetched, or while one page is rendered.
     """
-    kept = _kept(case) if case.read_once is None else case.read_once
+    kept = _case_cache(case) if case.read_once is None else case.read_once
     if key not in kept:
         kept[key] = read()
     return cast(T, kept[key])
 
 
 @request_cached
-def _kept(case: DisclosureRequest) -> dict[object, object]:
+def _case_cache(case: DisclosureRequest) -> dict[object, object]:
     """Return a cache dict shared by all instances of the disclosure request within one page; a new dict elsewhere."""
     return {}
 
@@ -122,7 +122,7 @@ def _stored(case: DisclosureRequest, name: str) -> list[Any]:
     return list(_joined(getattr(case, name).all(), name))
 
 
-def every(case: DisclosureRequest, name: str) -> list[Any]:
+def all_rows(case: DisclosureRequest, name: str) -> list[Any]:
     """Return all of the request's rows in the relation `name`, including removed ones. Uses prefetched rows if any."""
     found: list[Any] | None = getattr(case, f"prefetched_{name}", None)
     return _stored(case, name) if found is None else found
@@ -134,15 +134,15 @@ def has_none(case: DisclosureRequest, model: type[Model]) -> bool:
     return getattr(case, f"prefetched_{name}", None) == []
 
 
-def standing(case: DisclosureRequest, name: str) -> list[Any]:
+def active_rows(case: DisclosureRequest, name: str) -> list[Any]:
     """Return the request's rows in the relation `name`, without removed rows and draft decisions."""
-    return [row for row in every(case, name) if not (row.is_removed or (name == "outcomes" and row.is_draft))]
+    return [row for row in all_rows(case, name) if not (row.is_removed or (name == "outcomes" and row.is_draft))]
 
 
 def of(parent: Any, name: str) -> list[Any]:
     """Return the request's active rows in the relation `name` that belong to `parent`, such as an appeal's parties."""
     field = parent._meta.model_name
-    rows = [row for row in standing(parent.case, name) if getattr(row, f"{field}_id") == parent.pk]
+    rows = [row for row in active_rows(parent.case, name) if getattr(row, f"{field}_id") == parent.pk]
     for row in rows:  # the parent may have unsaved changes
         setattr(row, field, parent)
     return rows
@@ -152,7 +152,7 @@ def issued(case: DisclosureRequest, kind: str, **about: Model | None) -> list[Le
     """Return the request's issued, uncancelled letters of `kind`, latest first, filtered by the foreign keys in
     `about`.
     """
-    found = [one for one in every(case, "letters") if one.kind == kind and one.status == PaperStatus.ISSUED]
+    found = [one for one in all_rows(case, "letters") if one.kind == kind and one.status == PaperStatus.ISSUED]
     keys = {f"{name}_id": row and row.pk for name, row in about.items()}
     found = [one for one in found if all(getattr(one, name) == key for name, key in keys.items())]
     return [one for one in reversed(found) if one.stage != Status.CANCELLED]

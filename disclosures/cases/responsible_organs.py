@@ -29,11 +29,11 @@ class ResponsibleOrgans:
 
         Revoked ones are included, because their documents stay with the request.
         """
-        return {row.pk: row for row in prefetches.every(self.case, "referrals")}
+        return {row.pk: row for row in prefetches.all_rows(self.case, "referrals")}
 
     @cached_property
     def _documents(self) -> list[Document]:
-        return [one for one in prefetches.every(self.case, "documents") if one.current_id or not one.is_removed]
+        return [one for one in prefetches.all_rows(self.case, "documents") if one.current_id or not one.is_removed]
 
     @cached_property
     def _disclosers(self) -> list[Department]:
@@ -90,7 +90,7 @@ class ResponsibleOrgans:
         (存否応答拒否) and the sender must not reveal who holds data (法第81条). After such a refusal they are the
         organs that decided.
         """
-        outcomes = prefetches.standing(self.case, "outcomes")
+        outcomes = prefetches.active_rows(self.case, "outcomes")
         if not any(row.kind == OutcomeKind.EXISTENCE_REFUSED for row in outcomes):
             return self._organs(self._asked()) if self.case.kind == RequestKind.DISCLOSURE else self.of_case()
         return list(dict.fromkeys(organ for row in outcomes for organ in self.of_outcome(row)))
@@ -101,7 +101,7 @@ class ResponsibleOrgans:
         For a document that the office entered itself, this is `chosen`, or else every organ that holds any data.
         """
         if document.found_after_id:
-            appeals = prefetches.every(self.case, "appeals")
+            appeals = prefetches.all_rows(self.case, "appeals")
             return self.of_appeal(next(appeal for appeal in appeals if appeal.pk == document.found_after_id))
         if document.referral_id is not None:
             return self._organs([self._referrals[document.referral_id].department])

@@ -20,12 +20,12 @@ TERMS: dict[str, str] = {LetterKind.EXTENSION: "extended_on", LetterKind.MASS: "
 ACTS: dict[str, str] = TERMS | {LetterKind.CORRECTION: "asked_on", LetterKind.THIRD_PARTY: "asked_on"}
 
 
-def left_on(row: Model | None, name: str) -> date | None:
+def date_if_sent(row: Model | None, name: str) -> date | None:
     """Return the date in the row's field `name`, or None while the row's notice is unsent."""
     return None if getattr(row, "is_notice_unsent", None) else getattr(row, name)
 
 
-def day_once_left(name: str, **only: object) -> Case:
+def date_if_sent_expression(name: str, **only: object) -> Case:
     """Return a database expression for the date field `name` that is NULL while the row's notice is unsent.
 
     `only` has filters that limit this to certain rows.
@@ -55,12 +55,12 @@ def is_of_revoked_term(case: DisclosureRequest, letter: Letter) -> bool:
     return is_of_earlier_term(case, letter)
 
 
-def unsent_requests(case: DisclosureRequest, *, with_hearings: bool = True) -> list[str]:
+def unsent_notice_blockers(case: DisclosureRequest, *, with_hearings: bool = True) -> list[str]:
     """Return a message for each kind of unsent letter that blocks the decision: correction requests and hearings."""
     found = []
-    if any(row.is_notice_unsent and not row.corrected_on for row in prefetches.standing(case, "corrections")):
+    if any(row.is_notice_unsent and not row.corrected_on for row in prefetches.active_rows(case, "corrections")):
         found.append("補正を求める通知が未送付です。送付するか、補正を取り消してください。")
-    if with_hearings and any(row.is_notice_unsent for row in prefetches.standing(case, "third_parties")):
+    if with_hearings and any(row.is_notice_unsent for row in prefetches.active_rows(case, "third_parties")):
         found.append("第三者への意見照会書が未送付です。送付するか、意見照会を取り消してください。")
     return found
 
@@ -108,5 +108,5 @@ def is_running(case: DisclosureRequest) -> bool:
     """
     if case.status != RequestStatus.DECIDED:
         return case.status == RequestStatus.OPEN and not is_decided_in_full(case)
-    is_untold = any(row.notified_on is None for row in prefetches.standing(case, "outcomes"))
+    is_untold = any(row.notified_on is None for row in prefetches.active_rows(case, "outcomes"))
     return is_untold and DisclosureRequest.objects.filter(deadline_runs(), pk=case.pk).exists()

@@ -26,11 +26,11 @@ def is_renewable(row: object) -> bool:
     return isinstance(row, RequestCorrection) and not (row.is_notice_unsent or row.corrected_on)
 
 
-def tells_renewal(letter: Letter) -> bool:
+def announces_renewal(letter: Letter) -> bool:
     return bool(letter.kind == LetterKind.CORRECTION and letter.extension_round)
 
 
 def renewal_line(letter: Letter) -> str:
-    if letter.correction is None or not tells_renewal(letter):
+    if letter.correction is None or not announces_renewal(letter):
         return ""
     return f"この通知は、{format_date(letter.correction.asked_on)}に求めた補正の期限を、改めて定めるものです。"

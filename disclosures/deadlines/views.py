@@ -59,9 +59,9 @@ def _sending_notes(case: DisclosureRequest, deadline: Deadline, *, runs: bool) -
     if case.is_notice_unsent:
         act = "再延長" if case.earlier_extensions else "延長" if case.extended_on else "期限の特例"
         yield f"{act}の通知が未送付のため、期限は延びていません。"
-    if any(row.is_notice_unsent for row in prefetches.standing(case, "corrections")):
+    if any(row.is_notice_unsent for row in prefetches.active_rows(case, "corrections")):
         yield "通知が未送付の補正では、期間は止まりません。"
-    outcomes = prefetches.standing(case, "outcomes")
+    outcomes = prefetches.active_rows(case, "outcomes")
     first_told = min((row.notified_on for row in outcomes if row.notified_on), default=None)
     for row in outcomes:
         last = deadline.part_by if deadline.part_by and row.notified_on == first_told else deadline.day
@@ -73,7 +73,7 @@ def _sending_notes(case: DisclosureRequest, deadline: Deadline, *, runs: bool) -
 
 def corrections_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any]:
     """補正, with its text for whoever works on the request."""
-    rows = prefetches.standing(case, "corrections")
+    rows = prefetches.active_rows(case, "corrections")
     reads = bool(rows) and rules.may_on(request.user, "read_request_subject", case)
     return {
         "corrections": [(row, *(row.opened(name) if reads else "" for name in ("text", "wording"))) for row in rows],

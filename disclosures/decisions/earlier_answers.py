@@ -42,7 +42,7 @@ def _earlier_decisions(referral: Referral) -> list[Outcome]:
 
     A decision on the day of the answer is included only if it was revised, which saves queries for other requests.
     """
-    outcomes = prefetches.standing(referral.case, "outcomes")
+    outcomes = prefetches.active_rows(referral.case, "outcomes")
     revised = {row.earlier_id for row in outcomes} | {row.pk for row in outcomes if row.awaits}
     day = referral.answered_on or date.max
     decisions = [row for row in outcomes if row.kind not in ENDINGS]

@@ -88,12 +88,12 @@ def words_of(outcome: Outcome) -> str:
 
 def draft_of(case: DisclosureRequest) -> Outcome | None:
     """決定案: the decision that awaits its 決裁."""
-    return next((row for row in prefetches.every(case, "outcomes") if row.is_draft and not row.is_removed), None)
+    return next((row for row in prefetches.all_rows(case, "outcomes") if row.is_draft and not row.is_removed), None)
 
 
 def under_revision(case: DisclosureRequest) -> Outcome | None:
     """The notified decision that a further one is still to follow; a request has one at a time."""
-    return next((row for row in prefetches.standing(case, "outcomes") if row.awaits), None)
+    return next((row for row in prefetches.active_rows(case, "outcomes") if row.awaits), None)
 
 
 def is_decided_in_full(case: DisclosureRequest) -> bool:

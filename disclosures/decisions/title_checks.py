@@ -7,19 +7,19 @@ from collections.abc import Collection, Iterable
 from django.core.exceptions import ValidationError
 
 from disclosures.models import Appeal, Document, OutcomeKind
-from disclosures.redaction.marks import keyed
+from disclosures.redaction.marks import keyed_digest
 
 
 def title_key(document: Document) -> str:
     """Return a keyed hash of the document's title, so that a confirmation lapses when the title changes."""
-    return str(keyed(document.case.key, "title", document.opened("title")))
+    return str(keyed_digest(document.case.key, "title", document.opened("title")))
 
 
 def needs_check(kind: str, *, hides_titles: bool) -> bool:
     return kind == OutcomeKind.PARTIAL or (kind == OutcomeKind.REFUSED and not hides_titles)
 
 
-def untold_after(appeal: Appeal, documents: Iterable[Document]) -> list[Document]:
+def with_unprinted_titles(appeal: Appeal, documents: Iterable[Document]) -> list[Document]:
     """Return the `documents` whose titles were not printed in the decision that the appeal overturned."""
     first = appeal.outcome
     if first is None or first.hides_titles or first.kind == OutcomeKind.EXISTENCE_REFUSED:

@@ -6,17 +6,17 @@ from datetime import date, timedelta
 from enum import Enum, auto
 from functools import cached_property
 
-from disclosures.appeals.current_decision import Decision, decision_in_force, first_told_on
+from disclosures.appeals.current_decision import Decision, decision_in_force, first_notified_on
 from disclosures.appeals.stays import last_day_to_apply
 from disclosures.cases import prefetches
 from disclosures.cases.responsible_organs import is_outside_the_act
 from disclosures.cases.services.closing import AwaitedExecution
 from disclosures.execution.copy_prices import Quantity, cost_of, handed_quantity, quantity_of, total_of
-from disclosures.execution.handovers import Disclosed, disclosed_by, present_application
+from disclosures.execution.handovers import DisclosedDocument, current_application, disclosed_by
 from disclosures.execution.payment_balances import Account
 from disclosures.execution.services.fees import schedule_on
 from disclosures.letters.defaults import notified_postage
-from disclosures.letters.notified_values import told_by
+from disclosures.letters.notified_values import notified_values_of
 from disclosures.models import (
     AT_THE_COUNTER,
     Application,
@@ -43,7 +43,7 @@ class Stage(Enum):
 
 
 @dataclass
-class Plan:
+class HandoverPlan:
     outcome: Outcome
     today: date
 
@@ -69,7 +69,9 @@ class Plan:
         """Whether the requester was notified that something is disclosed, and can still receive it."""
         outcome = self.outcome
         return bool(
-            self.decision.discloses and first_told_on(outcome) and not (outcome.case.lapsed_on or outcome.is_replaced)
+            self.decision.discloses
+            and first_notified_on(outcome)
+            and not (outcome.case.lapsed_on or outcome.is_replaced)
         )
 
     @cached_property
@@ -79,7 +81,7 @@ class Plan:
 
     @cached_property
     def application(self) -> Application | None:
-        return present_application(self.outcome)
+        return current_application(self.outcome)
 
     @cached_property
     def executions(self) -> list[Execution]:
@@ -91,11 +93,11 @@ class Plan:
         return application is not None and all(row.application_id != application.pk for row in self.executions)
 
     @cached_property
-    def documents(self) -> list[Disclosed]:
+    def documents(self) -> list[DisclosedDocument]:
         return disclosed_by(self.outcome)
 
     @property
-    def due_documents(self) -> list[Disclosed]:
+    def due_documents(self) -> list[DisclosedDocument]:
         """The documents still to be handed over or, if none are, those that were only viewed and can
         still be copied.
         """
@@ -129,12 +131,12 @@ class Plan:
 
     @cached_property
     def offered_days(self) -> list[date]:
-        return list(told_by(self.letter).offered_days)
+        return list(notified_values_of(self.letter).offered_days)
 
     @cached_property
     def preparation_days(self) -> int | None:
         """The number of days that the notice gave for sending by the agreed method, or None if it gave none."""
-        told = told_by(self.letter)
+        told = notified_values_of(self.letter)
         return told.online_days if self.method == Method.ONLINE else told.preparation_days
 
     def why_early(self, day: date) -> str:
@@ -172,13 +174,13 @@ class Plan:
         whole = total_of(self.quantities[row.document.pk] for row in self.due_documents)
         return bool(0 < application.copy_cost < (cost_of(whole, self.schedule, application.method) or 0))
 
-    def quantity(self, documents: Collection[Disclosed]) -> Quantity:
+    def quantity(self, documents: Collection[DisclosedDocument]) -> Quantity:
         if self.is_for_some_sheets:
             return Quantity()
         counted = total_of(self.quantities[row.document.pk] for row in documents)
         return handed_quantity(self.returned) if self.returned and not counted else counted
 
-    def copy_cost(self, method: str, documents: Collection[Disclosed], quantity: Quantity) -> int | None:
+    def copy_cost(self, method: str, documents: Collection[DisclosedDocument], quantity: Quantity) -> int | None:
         """Return the cost in yen of copying the documents by `method`, or None if it cannot be computed.
 
         A cost entered in the application takes precedence. Returned copies are free, since they were charged when
@@ -224,7 +226,7 @@ class Plan:
         None if there is no known cost to tell, or if the notice is from an earlier release or another system and no
         cost was told separately.
         """
-        told = told_by(self.letter)
+        told = notified_values_of(self.letter)
         told_apart = self.outcome.case.told_cost
         if told_apart is None and not told.is_stored:
             return None
@@ -259,14 +261,14 @@ class Plan:
         return last_day
 
 
-def plans_of(case: DisclosureRequest, awaited: Sequence[AwaitedExecution], today: date) -> list[Plan]:
+def plans_of(case: DisclosureRequest, awaited: Sequence[AwaitedExecution], today: date) -> list[HandoverPlan]:
     """Return a handover Plan for each `awaited` disclosure, and for each decision whose copies were requested after
     viewing.
     """
     outcomes = [row.outcome for row in awaited]
-    plans = [Plan(outcome, today) for outcome in outcomes]
-    for outcome in prefetches.standing(case, "outcomes"):
-        plan = Plan(outcome, today)
+    plans = [HandoverPlan(outcome, today) for outcome in outcomes]
+    for outcome in prefetches.active_rows(case, "outcomes"):
+        plan = HandoverPlan(outcome, today)
         is_asked_for = outcome not in outcomes and plan.has_unmet_application and plan.is_offered
         if is_asked_for and not (plan.documents and all(row.is_copied or row.is_given_up for row in plan.documents)):
             plans.append(plan)

@@ -3,15 +3,15 @@
 from datetime import date
 from typing import NamedTuple
 
-from disclosures.appeals.current_decision import decision_in_force, first_told_on
+from disclosures.appeals.current_decision import decision_in_force, first_notified_on
 from disclosures.cases import prefetches
 from disclosures.models import Application, DisclosureRequest, Document, Method, Outcome
-from disclosures.redaction.marks import keyed
+from disclosures.redaction.marks import keyed_digest
 from disclosures.redaction.withheld_parts import NOT_DISCLOSED, basis_of
 from nerima_core.common.request_cache import request_cache_scope
 
 
-class Disclosed(NamedTuple):
+class DisclosedDocument(NamedTuple):
     """A disclosed document and the state of its handover.
 
     `methods` has the methods by which it was handed over in the form that the decision in force allows.
@@ -39,7 +39,7 @@ def document_names(case: DisclosureRequest) -> dict[Document, str]:
 
     Titles are encrypted.
     """
-    return {one: f"文書{number}" for number, one in enumerate(prefetches.standing(case, "documents"), 1)}
+    return {one: f"文書{number}" for number, one in enumerate(prefetches.active_rows(case, "documents"), 1)}
 
 
 def parts_key(document: Document) -> int:
@@ -47,16 +47,16 @@ def parts_key(document: Document) -> int:
 
     It also changes with a ruling, until the parts withheld after the ruling are entered.
     """
-    rows = [one for one in prefetches.standing(document.case, "withholdings") if one.document_id == document.pk]
+    rows = [one for one in prefetches.active_rows(document.case, "withholdings") if one.document_id == document.pk]
     parts, ruling = [(one.opened("part"), one.ground_id) for one in rows], None
-    if prefetches.standing(document.case, "appeals") and (basis := basis_of(document)).appeal:
+    if prefetches.active_rows(document.case, "appeals") and (basis := basis_of(document)).appeal:
         parts = [(one.text, one.ground and one.ground.pk) for one in basis.parts]
         ruling = basis.appeal.pk if basis.obstacle else None
-    return keyed(document.case.key, "handover", sorted(map(str, parts)), ruling)
+    return keyed_digest(document.case.key, "handover", sorted(map(str, parts)), ruling)
 
 
 @request_cache_scope()
-def disclosed_by(outcome: Outcome) -> list[Disclosed]:
+def disclosed_by(outcome: Outcome) -> list[DisclosedDocument]:
     """Return the documents that the decision discloses, each with the state of its handover.
 
     An execution from an earlier release lists no documents, and counts for all those of its decision.
@@ -66,8 +66,8 @@ def disclosed_by(outcome: Outcome) -> list[Disclosed]:
     if not names or not decision.discloses or case.erased_on:
         return []
     since = (decision.appeal and (decision.told_on or decision.appeal.ruled_on)) or date.min
-    rows = prefetches.standing(case, "handovers")
-    unnamed = set(prefetches.standing(case, "executions")) - {row.execution for row in rows}
+    rows = prefetches.active_rows(case, "handovers")
+    unnamed = set(prefetches.active_rows(case, "executions")) - {row.execution for row in rows}
     of_all = {row for row in unnamed if row.outcome_id == outcome.pk and row.executed_on >= since}
     rows = [row for row in rows if not (row.execution and row.execution.is_removed)]
     found = []
@@ -79,22 +79,22 @@ def disclosed_by(outcome: Outcome) -> list[Disclosed]:
         executions = of_all | own - {None}
         methods = {execution.method for execution in executions if not execution.returned_on}
         is_returned = any(execution.returned_on for execution in executions) and methods <= {Method.READING}
-        found.append(Disclosed(document, name, methods, None in own, is_returned))
+        found.append(DisclosedDocument(document, name, methods, None in own, is_returned))
     return found
 
 
-def told_disclosures(case: DisclosureRequest) -> list[list[Disclosed]]:
+def notified_disclosures(case: DisclosureRequest) -> list[list[DisclosedDocument]]:
     """Return a list of the disclosed documents for each notified decision; [] if the request has lapsed."""
-    outcomes = [] if case.lapsed_on else prefetches.standing(case, "outcomes")
-    return [disclosed_by(one) for one in outcomes if first_told_on(one)]
+    outcomes = [] if case.lapsed_on else prefetches.active_rows(case, "outcomes")
+    return [disclosed_by(one) for one in outcomes if first_notified_on(one)]
 
 
-def documents_left(case: DisclosureRequest) -> list[Disclosed]:
+def documents_left(case: DisclosureRequest) -> list[DisclosedDocument]:
     """Return the disclosed documents, across all the request's decisions, that still have to be handed over."""
-    return [one for some in told_disclosures(case) for one in some if one.is_left]
+    return [one for some in notified_disclosures(case) for one in some if one.is_left]
 
 
-def present_application(outcome: Outcome) -> Application | None:
+def current_application(outcome: Outcome) -> Application | None:
     """Return the latest application (申出) for the handover of the decision in force, or None.
 
     It is also None if the copies sent for that application came back undelivered.

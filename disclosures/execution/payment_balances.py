@@ -28,12 +28,12 @@ class Account:
     def __init__(self, outcome: Outcome) -> None:
         self.outcome = outcome
         case = outcome.case
-        outcomes = {row.pk: row for row in prefetches.every(case, "outcomes")}
+        outcomes = {row.pk: row for row in prefetches.all_rows(case, "outcomes")}
         self.key = _first_key(outcome, outcomes)
         keys = {key for key, row in outcomes.items() if _first_key(row, outcomes) == self.key}
-        self.payments = [row for row in prefetches.standing(case, "payments") if row.outcome_id in keys]
+        self.payments = [row for row in prefetches.active_rows(case, "payments") if row.outcome_id in keys]
         self.settlements: dict[Execution, Settlement] = {}
-        for execution in prefetches.standing(case, "executions"):
+        for execution in prefetches.active_rows(case, "executions"):
             if execution.outcome_id in keys and not is_self_paid(execution):
                 charge = execution.fee if execution.charge is None else execution.charge
                 self.settlements[execution] = Settlement(charge, owed=charge)
@@ -91,7 +91,7 @@ def is_self_paid(execution: Execution) -> bool:
 
 
 def accounts_of(case: DisclosureRequest) -> list[Account]:
-    accounts = [Account(outcome) for outcome in prefetches.standing(case, "outcomes")]
+    accounts = [Account(outcome) for outcome in prefetches.active_rows(case, "outcomes")]
     return list({account.key: account for account in accounts}.values())
 
 

@@ -8,14 +8,14 @@ from dataclasses import asdict
 from datetime import date
 
 from disclosures.execution.copy_prices import Quantity, handed_quantity
-from disclosures.execution.handover_plans import Plan
+from disclosures.execution.handover_plans import HandoverPlan
 from disclosures.letters.defaults import notified_postage
 from disclosures.models import Execution, Method, Outcome, Payment
 
 
 def receipt_values(outcome: Outcome, amount: int, paid_on: date) -> dict[str, int]:
     """Return the copy counts and postage to store on a new payment, so that its printed receipt never changes."""
-    plan = Plan(outcome, paid_on)
+    plan = HandoverPlan(outcome, paid_on)
     unpaid = [row for row, settlement in plan.account.settlements.items() if settlement.owed]
     quantity, postage = _covered(plan, amount, unpaid)
     return asdict(quantity) | {"postage": postage}
@@ -28,14 +28,14 @@ def paid_for(payment: Payment) -> tuple[Quantity, int]:
     """
     if payment.postage is not None:
         return Quantity(payment.sheets or 0, payment.colour_sheets or 0, payment.discs or 0), payment.postage
-    plan = Plan(payment.outcome, payment.paid_on)
+    plan = HandoverPlan(payment.outcome, payment.paid_on)
     executions = plan.account.paid_for.get(payment, [])
     if payment.execution and not payment.execution.is_removed:
         executions = [payment.execution]
     return _covered(plan, payment.amount, executions)
 
 
-def _covered(plan: Plan, amount: int, executions: Sequence[Execution]) -> tuple[Quantity, int]:
+def _covered(plan: HandoverPlan, amount: int, executions: Sequence[Execution]) -> tuple[Quantity, int]:
     if len(executions) == 1:
         execution = executions[0]
         postage = execution.application.postage if execution.application else notified_postage(execution.outcome) or 0

@@ -43,9 +43,9 @@ def corrected_on(case: DisclosureRequest) -> date | None:
     """The day of the last decision or ruling to correct; None where nothing is corrected."""
     if case.kind != RequestKind.CORRECTION:
         return None
-    decided = [one.decided_on for one in prefetches.standing(case, "outcomes") if one.kind in ACCEPTING]
+    decided = [one.decided_on for one in prefetches.active_rows(case, "outcomes") if one.kind in ACCEPTING]
     # Not the last decision alone: what an earlier one has corrected stays corrected.
-    won = filter(is_won, prefetches.standing(case, "appeals"))
+    won = filter(is_won, prefetches.active_rows(case, "appeals"))
     ruled = [one.ruled_on for one in won if one.ruled_on and decision_after(one).corrects]
     return max([*decided, *ruled], default=None)
 
@@ -65,7 +65,7 @@ def recipients_of(case: DisclosureRequest, day: date) -> Sequence[Recipient]:
 
     Each name comes once, and not if it stands on the request already.
     """
-    referrals = prefetches.standing(case, "referrals")
+    referrals = prefetches.active_rows(case, "referrals")
     # Where nobody was asked, those who disclosed the data hold it.
     departments = (
         [row.department for row in referrals if row.is_held] if referrals else ResponsibleOrgans(case).departments()

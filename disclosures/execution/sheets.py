@@ -5,7 +5,7 @@ from datetime import date
 from django.db.models import Q
 from django.utils import timezone
 
-from disclosures.execution.handover_plans import Plan
+from disclosures.execution.handover_plans import HandoverPlan
 from disclosures.execution.receipts import paid_for
 from disclosures.letters.facts import senders
 from disclosures.models import Application, DisclosureRequest, Method, Outcome, Payment, PaymentKind
@@ -38,7 +38,7 @@ def _head(case: DisclosureRequest, day: date) -> dict[str, str]:
 
 
 def _notice_values(outcome: Outcome) -> Values:
-    plan = Plan(outcome, timezone.localdate())
+    plan = HandoverPlan(outcome, timezone.localdate())
     postage = plan.postage(plan.method)
     person = getattr(outcome.case, "opened_person", {})
     return _head(outcome.case, plan.today) | {

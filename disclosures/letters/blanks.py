@@ -126,18 +126,18 @@ def read(
         if not (given and blank.kind):
             continue
         try:
-            values[place] = coming_value_of(blank.kind, given, paper_day, blank.before)
-            texts[place] = spelled(blank.kind, values[place], blank.before)
+            values[place] = non_past_value_of(blank.kind, given, paper_day, blank.before)
+            texts[place] = format_value(blank.kind, values[place], blank.before)
         except ValidationError as refusal:
             errors[place] = "".join(refusal.messages)
-    return texts, errors | dict(_reversed(blanks, values))
+    return texts, errors | dict(_range_errors(blanks, values))
 
 
-def filled(text: str, values: Sequence[str], keys: Sequence[str] | None = None) -> str:
+def fill_blanks(text: str, values: Sequence[str], keys: Sequence[str] | None = None) -> str:
     """Return `text` with its blanks filled with `values`, as returned by `read`. An empty value leaves its blank."""
     first, *rest = text.split(TO_FILL)
     return first + "".join(
-        value + _behind(blank, part) if value else TO_FILL + part
+        value + _text_after(blank, part) if value else TO_FILL + part
         for blank, value, part in zip(blanks_of(text, keys=keys), values, rest, strict=True)
     )
 
@@ -152,7 +152,7 @@ def value_of(kind: BlankKind, typed: str, paper_day: date, before: str = "") -> 
     return _number(plain, kind)
 
 
-def coming_value_of(kind: BlankKind, typed: str, paper_day: date, before: str = "") -> str:
+def non_past_value_of(kind: BlankKind, typed: str, paper_day: date, before: str = "") -> str:
     """Parse the input for a blank into its stored form, and reject a date earlier than the letter's (`paper_day`)."""
     value = value_of(kind, typed, paper_day, before)
     if kind == BlankKind.DAY and date.fromisoformat(value) < paper_day:
@@ -160,7 +160,7 @@ def coming_value_of(kind: BlankKind, typed: str, paper_day: date, before: str = 
     return value
 
 
-def spelled(kind: BlankKind, value: str, before: str = "") -> str:
+def format_value(kind: BlankKind, value: str, before: str = "") -> str:
     """Format a stored date, time or number as a letter prints it. `before` is the text that precedes the blank."""
     if kind == BlankKind.DAY:
         return format_date(date.fromisoformat(value))
@@ -174,7 +174,7 @@ def spelled(kind: BlankKind, value: str, before: str = "") -> str:
 def is_filling_of(line: str, pattern: str) -> bool:
     """Return whether `line` equals `pattern` with its blanks filled in."""
     first = pattern.split(TO_FILL)[0]
-    *between, last = (_behind(blank, blank.after) for blank in blanks_of(pattern))
+    *between, last = (_text_after(blank, blank.after) for blank in blanks_of(pattern))
     if not (line.startswith(first) and line.endswith(last)):
         return False
     rest = line[len(first) : len(line) - len(last)]
@@ -185,7 +185,7 @@ def is_filling_of(line: str, pattern: str) -> bool:
     return True
 
 
-def _behind(blank: Blank, words: str) -> str:
+def _text_after(blank: Blank, words: str) -> str:
     """Return the text after a blank, without its leading 時 (o'clock) if the blank is a time.
 
     A formatted time includes its own 時, because minutes may follow it.
@@ -219,7 +219,7 @@ def _number(text: str, kind: BlankKind) -> str:
     return str(int(found[1].replace(",", "")))
 
 
-def _reversed(blanks: Sequence[Blank], values: dict[int, str]) -> Iterator[tuple[int, str]]:
+def _range_errors(blanks: Sequence[Blank], values: dict[int, str]) -> Iterator[tuple[int, str]]:
     """Yield (position, error message) for each end date before its start, and each end time not after its start.
 
     The values are in ISO form, so they compare as strings.
@@ -231,6 +231,6 @@ def _reversed(blanks: Sequence[Blank], values: dict[int, str]) -> Iterator[tuple
         if not (start and is_end and blanks[place - 1].kind == blank.kind):
             continue
         if blank.kind == BlankKind.DAY and end < start:
-            yield place, f"開始の日（{spelled(BlankKind.DAY, start)}）以後の日を入力してください。"
+            yield place, f"開始の日（{format_value(BlankKind.DAY, start)}）以後の日を入力してください。"
         if blank.kind == BlankKind.HOUR and end <= start:
             yield place, "開始の時刻より後の時刻を入力してください。"

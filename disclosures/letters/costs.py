@@ -24,7 +24,7 @@ def cost_facts(letter: Letter, sheets: Mapping[Document, int | None]) -> dict[st
     quantities = [quantity_of(document, sheets[document]) for document in due]
     has_discs = any(quantity.discs for quantity in quantities)
     facts = {"disc_method": "光ディスクに複写したものの交付または送付" if has_discs else ""}
-    schedule = prefetches.once(letter.case, ("fees", letter.paper_day), lambda: schedule_on(letter.paper_day))
+    schedule = prefetches.cached_read(letter.case, ("fees", letter.paper_day), lambda: schedule_on(letter.paper_day))
     if schedule is None or is_outside_the_act(letter.case, letter.organ):
         facts |= guidance_facts(letter, None)
         return facts | {"copy_cost": f"{municipality.current().name}の条例および規則の定めによります。"}
@@ -47,7 +47,7 @@ def _is_delivered(letter: Letter, document: Document) -> bool:
         return False
     handovers = [
         row
-        for row in prefetches.standing(letter.case, "handovers")
+        for row in prefetches.active_rows(letter.case, "handovers")
         if row.document_id == document.pk and row.execution and row.execution.method != Method.READING
         if not (row.execution.is_removed or row.execution.returned_on)
     ]

@@ -12,11 +12,11 @@ from nerima_core.dispatches.steps import UNDER_WAY
 
 
 @request_cached
-def marks_in(case: DisclosureRequest) -> dict[int, str]:
+def void_letter_labels(case: DisclosureRequest) -> dict[int, str]:
     """Return a dict from letter id to a label such as 「決定取消済」, for the request's letters that
     have become void.
     """
-    return LETTERS.marks([one.pk for one in prefetches.every(case, "letters")])
+    return LETTERS.marks([one.pk for one in prefetches.all_rows(case, "letters")])
 
 
 def offered_letter(case: DisclosureRequest, letters: Sequence[Letter]) -> Letter | None:
@@ -27,7 +27,7 @@ def offered_letter(case: DisclosureRequest, letters: Sequence[Letter]) -> Letter
     """
     keeps_sent = case.status == RequestStatus.DECIDED
     live = [one for one in letters if one.stage in UNDER_WAY or (keeps_sent and one.outcome_id and one.sent_on)]
-    live = [one for one in live if one.pk not in marks_in(case) and one.stage != Status.REPLACED]
+    live = [one for one in live if one.pk not in void_letter_labels(case) and one.stage != Status.REPLACED]
     issued = {one.pk: one for one in live if one.status == PaperStatus.ISSUED}
     if len(issued) > 1:  # neither dates nor ids give the order of issue, so use the history
         last = Letter.history.filter(id__in=issued, status=PaperStatus.ISSUED).latest("history_id").id

@@ -86,4 +86,4 @@ def _is_revoked_whole(letter: Letter) -> bool:
     appeal = letter.appeal
     if appeal is None or not letter.follows_ruling or appeal.is_by_third_party:
         return False
-    return appeal.ruling == Ruling.UPHELD and not part_rulings.opened_in(appeal, part_rulings.RULED)
+    return appeal.ruling == Ruling.UPHELD and not part_rulings.disclosed_parts(appeal, part_rulings.RULED)

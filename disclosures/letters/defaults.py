@@ -12,7 +12,7 @@ from disclosures.letters.blanks import Blank, likely_name
 from disclosures.letters.date_extraction import section_of
 from disclosures.letters.execution_terms import hours_in
 from disclosures.letters.named_blanks import NAMED
-from disclosures.letters.notified_values import told_by
+from disclosures.letters.notified_values import notified_values_of
 from disclosures.models import ExecutionPolicy, Letter, LetterKind, Outcome, Revision
 from nerima_core.common import service_counter
 from nerima_core.common.formfields import WholeDateField
@@ -37,7 +37,7 @@ class Defaults:
     def __init__(self, letter: Letter) -> None:
         self.policy = ExecutionPolicy.objects.first() or ExecutionPolicy()
         self.since = max(letter.paper_day, objection_period.first_day(letter) or date.min)
-        documents = prefetches.standing(letter.case, "documents")
+        documents = prefetches.active_rows(letter.case, "documents")
         sheets = sum(one.pages or 0 for one in documents if one.outcome_id in (None, letter.outcome_id))
         # Settings that do not suit this request. The user is prompted for them, and the input is not saved as a
         # default.
@@ -141,7 +141,7 @@ def notified_postage(outcome: Outcome) -> int | None:
 
     It may differ from the setting.
     """
-    return told_by(prefetches.last_issued(outcome.case, LetterKind.DECISION, outcome=outcome)).postage
+    return notified_values_of(prefetches.last_issued(outcome.case, LetterKind.DECISION, outcome=outcome)).postage
 
 
 def _notified(outcome: Outcome, key: str, **writer: Department | None) -> str:

@@ -27,7 +27,7 @@ from disclosures.letters.defaults import earlier_purpose
 from disclosures.letters.facts import Facts, facts_of, senders
 from disclosures.letters.placeholders import PLACES
 from disclosures.models import Letter, LetterKind, OutcomeKind, Ruling
-from disclosures.redaction.page_references import pages_told
+from disclosures.redaction.page_references import pages_to_cite
 from nerima_core.common.postcodes import without_postal_mark
 from nerima_core.common.regime import Regime
 from nerima_core.printing.catalog import Layout
@@ -138,18 +138,18 @@ def draft(letter: Letter, person: Mapping[str, str], layout: Layout | None = Non
     facts["rebut_by"] = facts["rebut_by"] or letter_facts.usual_reply_day(letter, letter.paper_day)
     marks = values.marks_for(facts) | guidance.total_mark(facts)
     words = _compose(layout, shared, facts | marks, has_appeal=owes_advice(letter))
-    letter_facts.copy_served(letter, words["sections"])
+    letter_facts.prefill_ruling_sections(letter, words["sections"])
     if letter.follows_ruling:
         words["lead"] = f"{facts['ruled_on']}にした裁決に基づき、{words['lead']}"
         letter_facts.add_changes(letter, words["sections"])
-    revisions.name_earlier(letter, words)
+    revisions.cite_earlier_decision(letter, words)
     words["lead"] += renewal_line(letter)
-    if pages := pages_told(letter):
+    if pages := pages_to_cite(letter):
         words["marks"] = pages
     if tells_disclosure(letter) and (first := objection_period.first_day(letter)):
         for section in words["sections"]:
             if section["key"] == objection_period.EXECUTION:
-                section["text"] += f"\n{objection_period.sentence(first)}"
+                section["text"] += f"\n{objection_period.earliest_day_sentence(first)}"
     if not has_address(letter):
         words |= {"to_postcode": "", "to_address": ""}
     if is_outside_the_act(letter.case, letter.organ):
@@ -295,7 +295,7 @@ def _section(spec: Mapping[str, Any], facts: Facts) -> dict[str, Any]:
 
 def _layout_for(letter: Letter, code: str) -> SheetLayout:
     day = layout_day(letter)
-    return prefetches.once(letter.case, (code, day), lambda: _layout(code, day))
+    return prefetches.cached_read(letter.case, (code, day), lambda: _layout(code, day))
 
 
 def _layout(code: str, day: date) -> SheetLayout:

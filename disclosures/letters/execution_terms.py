@@ -27,7 +27,7 @@ _CLOCK = r"(午前|午後)?(\d{1,2})[時:](?:(\d{1,2})分?|(半))?"
 _HOURS = re.compile(f"{_CLOCK}から{_CLOCK}まで")
 
 
-def problems_of(text: str, paper_day: date, stored: Mapping[str, str | None]) -> Iterator[str]:
+def date_and_time_errors(text: str, paper_day: date, stored: Mapping[str, str | None]) -> Iterator[str]:
     """Yield an error message for offered dates before the letter's date, and for date or time ranges that are reversed.
 
     The `stored` values are checked where they are known. Otherwise the dates and hours written in `text` are checked.

@@ -54,7 +54,7 @@ _FIGURE_OR_NEGATION = re.compile(r"[\d〇一二三四五六七八九十百千万
 _EARLIER = {"to_name": "name", "to_postcode": "postcode", "to_address": "address", "text_documents": "documents"}
 
 
-def present_facts(letter: Letter, words: Words, person: Mapping[str, str]) -> list[Fact]:
+def current_facts(letter: Letter, words: Words, person: Mapping[str, str]) -> list[Fact]:
     """Return the current values of the letter's placeholders as facts for comparison, the addressee first.
 
     The page numbers of redactions are omitted, because a letter may be drafted before the redaction is done.
@@ -80,20 +80,20 @@ def with_snapshot(letter: Letter, words: Words, person: Mapping[str, str]) -> Wo
         printed |= {"postcode", "address"}
     if letter.outcome and letter.outcome.is_draft:  # the approver decides on these, printed or not
         printed |= {"documents", "withheld"}
-    stored = snapshot(fact for fact in present_facts(letter, words, person) if fact.name in printed)
+    stored = snapshot(fact for fact in current_facts(letter, words, person) if fact.name in printed)
     words = words | {redraft_merge.FACTS: stored}
     reasons = _REASONS if letter.kind in (LetterKind.DECISION, *TERMS) else ()  # an appeal's letters may add arguments
     fixed = {
         name: one["key"]
         for one in words["sections"]
         for name in (*_FIXED, "documents", "withheld", "part", *reasons)
-        if name in placed.get(one["key"], ()) and ((known := _known(letter, words, name)) or name == "part")
-        if (name != "copy_cost" or "円" in known) and _says(letter, name, known, one["text"])
+        if name in placed.get(one["key"], ()) and ((known := _recorded_value(letter, words, name)) or name == "part")
+        if (name != "copy_cost" or "円" in known) and _matches_request(letter, name, known, one["text"])
     }
     return words | {"verdict": _VERDICT.findall(words["lead"])} | ({"fixed": fixed} if fixed else {})
 
 
-def _known(letter: Letter, words: Words, name: str) -> str:
+def _recorded_value(letter: Letter, words: Words, name: str) -> str:
     """Return the recorded value of the fact `name` from the draft's snapshot.
 
     The application deadline (`apply_by`) is computed instead, because it derives from the letter's date.
@@ -121,7 +121,7 @@ def changes_of(letter: Letter, words: Words) -> list[ChangedFact]:
         return [ChangedFact("情報を保有する実施機関", organ_name(letter.organ), "、".join(map(organ_name, writers)))]
     person = person_of(letter.case)
     if redraft_merge.FACTS in words:
-        found = changes(words[redraft_merge.FACTS], present_facts(letter, words, person))
+        found = changes(words[redraft_merge.FACTS], current_facts(letter, words, person))
         found = [change for change in found if not _is_only_reworded(letter, change)]
     else:
         found = [ChangedFact(label) for label in _proven_changes(letter, words, person)]
@@ -153,7 +153,7 @@ def new_addressee(letter: Letter, words: Words) -> list[ChangedFact]:
     stages = [Status.ISSUED] if letter.is_resent_as_issued else [Status.ISSUED, UNDELIVERED]
     if redraft_merge.FACTS not in words or letter.stage not in stages:
         return []
-    facts = present_facts(letter, words, person_of(letter.case))
+    facts = current_facts(letter, words, person_of(letter.case))
     return changes(words[redraft_merge.FACTS], [one for one in facts if one.name in ("name", "postcode", "address")])
 
 
@@ -174,7 +174,7 @@ def new_figures(letter: Letter, words: Words) -> list[ChangedFact]:
     is_issued = letter.kind == LetterKind.DECISION and letter.stage in (Status.ISSUED, Status.SENT, UNDELIVERED)
     if not is_issued or redraft_merge.FACTS not in words or not letter.case.copies.exists():
         return []
-    facts = present_facts(letter, words, person_of(letter.case))
+    facts = current_facts(letter, words, person_of(letter.case))
     return changes(words[redraft_merge.FACTS], [one for one in facts if one.name in ("documents", "copy_cost")])
 
 
@@ -192,7 +192,7 @@ def _proven_changes(letter: Letter, words: Words, person: Mapping[str, str]) -> 
         yield "決定の期限"
 
 
-def keep_periods(words: Words, day: date) -> None:
+def pin_period_start(words: Words, day: date) -> None:
     """Make the letter's periods count from `day`, whatever date the letter gets.
 
     A start that is already set is kept.
@@ -200,17 +200,17 @@ def keep_periods(words: Words, day: date) -> None:
     words.setdefault(COUNTED_FROM, day.isoformat())
 
 
-def departures(letter: Letter, words: Words) -> Iterator[Blocker]:
+def contradiction_blockers(letter: Letter, words: Words) -> Iterator[Blocker]:
     """Yield a Blocker for the lead and for each section whose edited text contradicts the request's data."""
     sections = {one["key"]: one for one in words["sections"]}
     if (verdict := words.get("verdict")) and _VERDICT.findall(words["lead"]) != verdict:
         yield Blocker.in_field("lead", "前文", _DEPARTS.format("、".join(verdict)))
     for name, key in words.get("fixed", {}).items():
-        known = _known(letter, words, name)
+        known = _recorded_value(letter, words, name)
         text = sections[key]["text"]
-        if _says(letter, name, known, text):
+        if _matches_request(letter, name, known, text):
             continue
-        may_be_slip = _says(letter, name, known, text, _has_same_figures_and_negations)
+        may_be_slip = _matches_request(letter, name, known, text, _has_same_figures_and_negations)
         if may_be_slip and _is_confirmed(words, key, text):
             continue
         problem = _UNCONFIRMED if may_be_slip and replaced_by(letter) else _DEPARTS
@@ -238,7 +238,7 @@ def _is_confirmed(words: Words, key: str, text: str) -> bool:
     return bool(words.get(redraft_merge.CORRECTED, {}).get(key) == alphanumerics(text))
 
 
-def rewordings(words: Words) -> Iterator[str]:
+def rewording_warnings(words: Words) -> Iterator[str]:
     """Yield a warning for each section that words a document, withheld part or reason differently from the request."""
     sections = {one["key"]: one for one in words["sections"]}
     for name, key in words.get("fixed", {}).items():
@@ -261,7 +261,9 @@ def _is_reworded(name: str, known: str, typed: str) -> bool:
     )
 
 
-def _says(letter: Letter, name: str, known: str, text: str, agree: Callable[[str, str], bool] = operator.eq) -> bool:
+def _matches_request(
+    letter: Letter, name: str, known: str, text: str, agree: Callable[[str, str], bool] = operator.eq
+) -> bool:
     """Return whether a section's `text` matches `known`, the request's value of the fact `name`.
 
     A table must have the same rows. Each title and reason must satisfy `agree`, unless the request's version contains

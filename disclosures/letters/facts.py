@@ -19,7 +19,7 @@ from disclosures.appeals.current_decision import (
 from disclosures.appeals.rules import objectors, parties_of
 from disclosures.appeals.stays import Stay, last_day_to_apply, last_stay, stays_of
 from disclosures.cases import prefetches
-from disclosures.cases.current_subject import present_subject
+from disclosures.cases.current_subject import current_subject_text
 from disclosures.cases.responsible_organs import Organ, ResponsibleOrgans, is_outside_the_act
 from disclosures.deadlines.notice_dates import TERMS
 from disclosures.deadlines.services.deadlines import deadline_of, policy_of, unextended_deadline_of
@@ -110,7 +110,7 @@ def last_day_to_apply_on(case: DisclosureRequest, day: date) -> date | None:
 def senders_of(letter: Letter) -> Facts:
     """`senders`, read once for a page."""
     key = letter.organ, letter.paper_day
-    return prefetches.once(letter.case, key, lambda: senders(*key))
+    return prefetches.cached_read(letter.case, key, lambda: senders(*key))
 
 
 def senders(organ: Organ, day: date) -> Facts:
@@ -144,7 +144,7 @@ def _request(letter: Letter, person: Mapping[str, str], holders: ResponsibleOrga
         "kind": case.get_kind_display(),
         "act": case.get_kind_display().removesuffix("請求"),
         "data": _DATA[case.regime],
-        "subject": present_subject(case, (letter.outcome and letter.outcome.notified_on) or date.max),
+        "subject": current_subject_text(case, (letter.outcome and letter.outcome.notified_on) or date.max),
         "at_office": "事務所",
         "extent": _extent(letter, holders),
         "disclosed_information": case.opened("information"),
@@ -156,7 +156,7 @@ def _request(letter: Letter, person: Mapping[str, str], holders: ResponsibleOrga
 
 def _extent(letter: Letter, holders: ResponsibleOrgans) -> str:
     """A letter speaks only of its writer's share where another body has, or had, a part in the request."""
-    outcomes = prefetches.standing(letter.case, "outcomes")
+    outcomes = prefetches.active_rows(letter.case, "outcomes")
     is_transferred = letter.case.transferred_from or any(row.kind == OutcomeKind.TRANSFERRED for row in outcomes)
     if is_transferred or holders.of_notices() != [letter.organ]:
         return f"のうち、{organ_name(letter.organ)}が保有する情報について"
@@ -247,7 +247,9 @@ def _rest(outcome: Outcome) -> str:
     case = outcome.case
     if outcome.earlier_id:
         return ""
-    others = [one for one in prefetches.standing(case, "outcomes") if one.pk != outcome.pk and one.kind not in ENDINGS]
+    others = [
+        one for one in prefetches.active_rows(case, "outcomes") if one.pk != outcome.pk and one.kind not in ENDINGS
+    ]
     days = dict.fromkeys(_day(one.decided_on) for one in others if not one.earlier_id)
     lines = [f"請求のうち{'、'.join(days)}に決定した部分は、別の通知書のとおりです。"] if days else []
     is_left = case.status == RequestStatus.OPEN and not is_decided_in_full(case)
@@ -330,10 +332,10 @@ def _recipient(letter: Letter, person: Mapping[str, str]) -> Facts:
         return {}
     owed = [letter.recipient] if letter.recipient else case.recipient_notices.standing().filter(untold())
     names, notices = {one.name for one in owed}, case.letters.issued().filter(kind=LetterKind.DECISION)
-    granted = [one for one in prefetches.standing(case, "outcomes") if one.kind in ACCEPTING and not one.is_replaced]
+    granted = [one for one in prefetches.active_rows(case, "outcomes") if one.kind in ACCEPTING and not one.is_replaced]
     titles = [row.opened("title") for one in granted for row in ResponsibleOrgans(case).documents(one)]
     whole = [one.opened("reason") for one in granted if one.kind == OutcomeKind.ACCEPTED]
-    whole += [one.opened("new_reason") for one in prefetches.standing(case, "appeals") if one.new_kind in ACCEPTING]
+    whole += [one.opened("new_reason") for one in prefetches.active_rows(case, "appeals") if one.new_kind in ACCEPTING]
     data = case.opened("information") or "、".join(titles)
     return {
         "recipient": names.pop() if len(names) == 1 else "",
@@ -383,7 +385,7 @@ def _appeal(letter: Letter, person: Mapping[str, str], holders: ResponsibleOrgan
         documents = holders.documents_held(letter.outcome, letter.organ, is_overturned=is_overturned)
     if hides_titles(letter):
         documents = []
-    asked_for = present_subject(case)
+    asked_for = current_subject_text(case)
     if letter.is_to_third_party:  # who learns only of the document that they were heard about
         heard = letter.party.third_party
         documents, asked_for = (

@@ -11,7 +11,7 @@ from disclosures.letters import blanks, fact_snapshots, values
 from disclosures.letters.drafting import Words
 from disclosures.letters.named_blanks import EDITABLE
 from disclosures.letters.redraft_merge import has_own_title
-from disclosures.letters.services.drafts import HEAD
+from disclosures.letters.services.drafts import HEADER_FIELDS
 from disclosures.letters.services.encrypted_texts import decrypt_letter
 from disclosures.letters.subjects import Subject
 from disclosures.models import Letter
@@ -129,7 +129,7 @@ class LetterForm(ConditionalForm):
         for name, blank in EDITABLE.items():
             if name not in words.get(values.VALUES, {}) or name in (self.blank_names or ()):
                 continue
-            if texts.get(blank.section) == values.spelled_in(words, name):  # the text is its own field
+            if texts.get(blank.section) == values.formatted_value_in(words, name):  # the text is its own field
                 continue
             self.fields[VALUE + name] = forms.CharField(
                 label=blank.label, required=False, max_length=_VALUE_LENGTH, help_text=blanks.HELP[blank.kind]
@@ -164,7 +164,7 @@ class LetterForm(ConditionalForm):
         for place, error in sorted(errors.items()):
             self.add_error(self.blanks[place], error)
         self.filled_blanks = list(zip(blanks.blanks_of(text, keys=self.blank_names), spelled, strict=True))
-        given[_EXECUTION] = blanks.filled(text, spelled, self.blank_names)
+        given[_EXECUTION] = blanks.fill_blanks(text, spelled, self.blank_names)
         for blank, printed in self.filled_blanks:
             if blank.key and blank.kind and printed and not errors:
                 self.entered[blank.key] = blanks.value_of(blank.kind, printed, given["paper_day"], blank.before)
@@ -173,10 +173,10 @@ class LetterForm(ConditionalForm):
         """A field that is empty or as it was served changes nothing."""
         for field in self.value_fields:
             name = field.removeprefix(VALUE)
-            if given.get(field, "") in ("", values.spelled_in(self.words, name)):
+            if given.get(field, "") in ("", values.formatted_value_in(self.words, name)):
                 continue
             try:
-                self.entered[name] = blanks.coming_value_of(EDITABLE[name].kind, given[field], given["paper_day"])
+                self.entered[name] = blanks.non_past_value_of(EDITABLE[name].kind, given[field], given["paper_day"])
             except forms.ValidationError as refusal:
                 self.add_error(field, refusal)
 
@@ -186,7 +186,7 @@ class LetterForm(ConditionalForm):
         words["lead"] = given["lead"]
         for section in words["sections"]:
             section["text"] = clean(given[f"text_{section['key']}"])
-        values.follow_text(words, given["paper_day"])
+        values.sync_with_text(words, given["paper_day"])
         for name, value in self.entered.items():
             try:
                 values.enter(words, name, value)
@@ -198,9 +198,9 @@ class LetterForm(ConditionalForm):
     def of(cls, letter: Letter) -> dict[str, Any]:
         """What the boxes show; whoever sees them has been written down."""
         words = decrypt_letter(letter)
-        shown = {name: words[name] for name in (*HEAD, "title", "seal")}
+        shown = {name: words[name] for name in (*HEADER_FIELDS, "title", "seal")}
         shown |= {f"text_{section['key']}": section["text"] for section in words["sections"]}
-        shown |= {VALUE + name: values.spelled_in(words, name) for name in words.get(values.VALUES, {})}
+        shown |= {VALUE + name: values.formatted_value_in(words, name) for name in words.get(values.VALUES, {})}
         return shown | {
             "number": letter.number, "paper_day": format_date(letter.paper_day), "lock": letter.lock,
         }  # fmt: skip
@@ -210,7 +210,7 @@ class LetterForm(ConditionalForm):
         given = self.cleaned_data
         optional = {name: given[name] for name in ("title", "seal") if given.get(name)}
         return {name: given[name] for name in ("number", "paper_day", "lock")} | {
-            "head": {name: given[name] for name in HEAD} | optional,
+            "head": {name: given[name] for name in HEADER_FIELDS} | optional,
             "texts": {key: clean(given[f"text_{key}"]) for key in self.keys},
             "entered": self.entered,
             "corrected": [key for key in self.keys if given.get(f"{CORRECTS}text_{key}")],

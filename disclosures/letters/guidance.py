@@ -67,7 +67,7 @@ def with_guidance(words: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Return the letter's sections for printing, with the "next steps" section rendered and put back in its place."""
     sections = list(words["sections"])
     if GUIDANCE in words:
-        spelled = _spelled(words)
+        spelled = _formatted_values(words)
         lines = [
             "".join(spelled[piece] if place % 2 else piece for place, piece in enumerate(line))
             for line in _complete_lines(words)
@@ -83,13 +83,13 @@ def printed_total(words: Mapping[str, Any]) -> int | None:
 
 
 def _complete_lines(words: Mapping[str, Any]) -> list[list[str]]:
-    spelled = _spelled(words)
+    spelled = _formatted_values(words)
     return [line for line in words[GUIDANCE]["lines"] if all(spelled[name] for name in line[1::2])]
 
 
-def _spelled(words: Mapping[str, Any]) -> dict[str, str]:
+def _formatted_values(words: Mapping[str, Any]) -> dict[str, str]:
     total = _total(words)
-    return {name: values.spelled_in(words, name) for name in NAMED} | {TOTAL: f"{total:,}" if total else ""}
+    return {name: values.formatted_value_in(words, name) for name in NAMED} | {TOTAL: f"{total:,}" if total else ""}
 
 
 def _total(words: Mapping[str, Any]) -> int | None:

@@ -26,7 +26,7 @@ def with_names(path: Path, text: str) -> str:
     return named
 
 
-def unnamed_fault(path: Path, text: str) -> str:
+def unnamed_blank_error(path: Path, text: str) -> str:
     """Return an error message if a layout's text would print a date, time or amount without storing it;
     otherwise "".
     """

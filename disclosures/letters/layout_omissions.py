@@ -36,7 +36,7 @@ def layout_use(letter: Letter) -> LayoutUse | None:
     return LayoutUse(layout, drafting.layout_day(letter), lambda: _values(letter, _ENTERED), render)
 
 
-def undrafted(letter: Letter, words: Words) -> Iterator[str]:
+def missing_text_warnings(letter: Letter, words: Words) -> Iterator[str]:
     """Yield a warning if the draft lacks entered text whose placeholder was added to the layout after drafting.
 
     A layout gains placeholders through an edit or an upgrade.

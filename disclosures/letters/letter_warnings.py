@@ -11,7 +11,7 @@ from disclosures.letters import execution_terms, fact_snapshots, layout_omission
 from disclosures.letters.drafting import CONTACT, Words, has_address, tells_disclosure
 from disclosures.letters.naming import house_of, key_of
 from disclosures.letters.objection_period import EXECUTION
-from disclosures.letters.value_warnings import value_cautions
+from disclosures.letters.value_warnings import value_warning_messages
 from disclosures.models import DisclosureRequest, Letter, LetterKind
 from disclosures.redaction import page_references as redaction
 from disclosures.requesters.services.people import person_of
@@ -22,13 +22,13 @@ from nerima_core.organization.municipality import organ_name
 
 def warnings_of(letter: Letter, words: Words) -> Iterator[str]:
     """Yield all warning messages about a draft letter."""
-    yield from refusal_reasons.doubts(letter, words)
-    yield from fact_snapshots.rewordings(words)
-    yield from value_cautions(letter, words)
-    yield from _shortened_period(letter)
-    yield from _principal_address(letter, words)
-    yield from layout_omissions.undrafted(letter, words)
-    yield from letter_facts.doubts(letter, words)
+    yield from refusal_reasons.reason_warnings(letter, words)
+    yield from fact_snapshots.rewording_warnings(words)
+    yield from value_warning_messages(letter, words)
+    yield from _short_period_warnings(letter)
+    yield from _principal_address_warnings(letter, words)
+    yield from layout_omissions.missing_text_warnings(letter, words)
+    yield from letter_facts.third_party_name_warnings(letter, words)
     yield from letter_facts.revision_cautions(letter)
     yield from redaction.cautions(letter, words)
     written = "".join(one["text"] for one in words["sections"] if one["key"] == CONTACT)
@@ -38,7 +38,7 @@ def warnings_of(letter: Letter, words: Words) -> Iterator[str]:
         yield f"開示の実施に「{absent}」の語句がありません。令第24条第1項の事項を記載しているか確認してください。"
 
 
-def unsent(case: DisclosureRequest, letters: Sequence[Letter]) -> Iterator[str]:
+def unsent_extension_warnings(case: DisclosureRequest, letters: Sequence[Letter]) -> Iterator[str]:
     """Yield a warning for each organ that has not sent its deadline extension notice although another organ has."""
     for kind in (LetterKind.EXTENSION, LetterKind.MASS):
         current = [one for one in letters if one.kind == kind and not is_of_earlier_term(case, one)]
@@ -48,7 +48,7 @@ def unsent(case: DisclosureRequest, letters: Sequence[Letter]) -> Iterator[str]:
             yield from (f"{name}の{kind.label}が未発出です。" for name in holders if name not in sent)
 
 
-def _shortened_period(letter: Letter) -> Iterator[str]:
+def _short_period_warnings(letter: Letter) -> Iterator[str]:
     """Yield a warning with the days left to reply, if a letter that sets a reply deadline is unsent after its planned
     date.
 
@@ -60,7 +60,7 @@ def _shortened_period(letter: Letter) -> Iterator[str]:
         yield f"本日送付すると、回答の期間は{left}日です。足りないときは、「期限・送付日を登録」で定め直してください。"
 
 
-def _principal_address(letter: Letter, words: Words) -> Iterator[str]:
+def _principal_address_warnings(letter: Letter, words: Words) -> Iterator[str]:
     """Yield a warning for each section that reveals the data subject's address to a representative who lives elsewhere.
 
     That address may be exactly what the representative must not learn.

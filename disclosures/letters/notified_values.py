@@ -34,11 +34,11 @@ class NotifiedValues:
     online_days: int | None = None
 
 
-def told_by(letter: Letter | None) -> NotifiedValues:
-    return told_in(json.loads(letter.opened("words")), letter.paper_day) if letter else NotifiedValues()
+def notified_values_of(letter: Letter | None) -> NotifiedValues:
+    return notified_values_in(json.loads(letter.opened("words")), letter.paper_day) if letter else NotifiedValues()
 
 
-def told_in(words: Mapping[str, Any], paper_day: date) -> NotifiedValues:
+def notified_values_in(words: Mapping[str, Any], paper_day: date) -> NotifiedValues:
     if not values.is_stored_in(words):
         return _read_from_sentences(words, paper_day)
     first = values.day_in(words, "first_day")
@@ -68,7 +68,7 @@ def announced_days(outcome: Outcome, since: date, until: date) -> Iterator[date]
     sent = outcome.letters.issued().filter(kind__in=ANNOUNCING, paper_day__range=(since, until))
     for letter in sent.exclude(third_party__is_removed=True).exclude(appeal__is_removed=True):
         letter.case = outcome.case
-        yield told_by(letter).execute_on or since
+        yield notified_values_of(letter).execute_on or since
 
 
 def _read_from_sentences(words: Mapping[str, Any], paper_day: date) -> NotifiedValues:

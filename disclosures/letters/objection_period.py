@@ -4,7 +4,7 @@ import re
 from copy import copy
 from datetime import date
 
-from disclosures.appeals.notices import wait_of
+from disclosures.appeals.notices import third_party_period
 from disclosures.appeals.rules import as_ruled, parties_of
 from disclosures.deadlines.services.deadlines import policy_of
 from disclosures.deadlines.terms import execution_earliest, open_day
@@ -27,7 +27,10 @@ def first_day(letter: Letter) -> date | None:
         planned = copy(as_ruled(letter.appeal))
         planned.ruled_on = planned.ruled_on or letter.paper_day
         planned.case, planned.new_decided_on = letter.case, letter.paper_day
-        if any(wait and (wait.follows_decision or planned.draft_ruling) for wait in map(wait_of, parties_of(planned))):
+        if any(
+            wait and (wait.follows_decision or planned.draft_ruling)
+            for wait in map(third_party_period, parties_of(planned))
+        ):
             day = max(day or date.min, execution_earliest(policy_of(letter.case), letter.paper_day))
     return day and open_day(policy_of(letter.case), day)
 
@@ -39,7 +42,7 @@ def waits_since(letter: Letter) -> date | None:
     """
     if letter.appeal is None:
         return letter.outcome.decided_on if letter.outcome else None
-    wait = wait_of(letter.party) if letter.party else None
+    wait = third_party_period(letter.party) if letter.party else None
     return wait.since if wait else letter.appeal.ruled_on
 
 
@@ -52,13 +55,13 @@ def execution_day(letter: Letter, decided_on: date | None) -> date | None:
         return None
     if letter.appeal is None and letter.outcome:
         decided_on = max(decided_on, wait_runs_from(letter.outcome))
-    elif letter.party and (wait := wait_of(letter.party)):
+    elif letter.party and (wait := third_party_period(letter.party)):
         decided_on = max(decided_on, wait.runs_from)
     policy = policy_of(letter.case)
     return open_day(policy, max(execution_earliest(policy, decided_on), letter.paper_day))
 
 
-def sentence(day: date) -> str:
+def earliest_day_sentence(day: date) -> str:
     """Return the sentence that notifies the requester that disclosure takes place on or after `day`."""
     return f"・開示の実施は、{format_date(day)}以後となります。"
 

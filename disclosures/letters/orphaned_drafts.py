@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from django.db.models import QuerySet
 
 from disclosures.cases import prefetches
-from disclosures.deadlines.renewals import renewals_of, tells_renewal
+from disclosures.deadlines.renewals import announces_renewal, renewals_of
 from disclosures.letters.drafting import RECIPIENT
 from disclosures.letters.subjects import subjects_of
 from disclosures.letters.validation import why_barred
@@ -29,12 +29,12 @@ def orphans_among(letters: QuerySet[Letter]) -> Iterator[Letter]:
             has_subject = is_about_case or any(one.is_told_by(letter) for one in subjects)
             if letter.kind == LetterKind.EXTENSION:
                 has_subject &= letter.extension_round == len(case.earlier_extensions)
-            if tells_renewal(letter):
+            if announces_renewal(letter):
                 has_subject &= _is_still_asked(case, letter)
             if has_ended or why_barred(case, letter.kind) or not has_subject:
                 yield letter
 
 
 def _is_still_asked(case: DisclosureRequest, letter: Letter) -> bool:
-    awaited = {row.pk: renewals_of(row) for row in prefetches.standing(case, "corrections") if not row.corrected_on}
+    awaited = {row.pk: renewals_of(row) for row in prefetches.active_rows(case, "corrections") if not row.corrected_on}
     return bool(case.status == RequestStatus.OPEN and awaited.get(letter.correction_id) == letter.extension_round)

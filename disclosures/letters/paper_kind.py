@@ -100,14 +100,14 @@ class Letters(PaperKind):
     def require_ready(self, row: Any, options: Options, on: date, actor: Actor) -> None:
         issuance.require_ready(row, on, actor)
 
-    def follow_approval(self, row: Any, dispatch: Dispatch, on: date, actor: Actor) -> bool:
+    def on_approval_changed(self, row: Any, dispatch: Dispatch, on: date, actor: Actor) -> bool:
         return decisions.follow_approval(row, dispatch, on, actor)
 
     def bundle(self, row: Letter) -> list[Letter]:
         return approval_bundles.bundle_of(row)
 
     def to_submit(self, row: Letter) -> list[Letter]:
-        return approval_bundles.bundle_of(row) if approval_bundles.is_ahead(row) else [row]
+        return approval_bundles.bundle_of(row) if approval_bundles.is_drafted_ahead(row) else [row]
 
     def issued_lead(self, row: Letter) -> Dispatch | None:
         return approval_bundles.issued_lead(row)
@@ -120,13 +120,13 @@ class Letters(PaperKind):
         written = Letter.history.filter(id=row.pk).exclude(action__in=[decisions.DATING, decisions.RULING_DATING])
         return set(written.values_list("history_user_id", flat=True))
 
-    def note_look(self, row: Any, actor: Actor) -> None:
+    def log_approver_access(self, row: Any, actor: Actor) -> None:
         note_visit(row.case, purpose=f"{row.get_kind_display()}の決裁", actor=actor)
 
     def cautions(self, row: Any) -> Iterable[str]:
         words = encrypted_texts.decrypt_letter(row)
         yield from letter_warnings.warnings_of(row, words)
-        if rule := visit_days.rule_of(row, words):
+        if rule := visit_days.postponement_note(row, words):
             yield rule
 
     def layout_use(self, row: Letter, options: Options) -> LayoutUse | None:
@@ -141,11 +141,11 @@ class Letters(PaperKind):
             return first_decidable_day(row.outcome)
         return row.case.received_on
 
-    def follow_sending(self, row: Any, dispatch: Dispatch, before: date | None, on: date, actor: Actor) -> None:
+    def on_sending_changed(self, row: Any, dispatch: Dispatch, before: date | None, on: date, actor: Actor) -> None:
         if before and dispatch.is_returned:
             deliveries.follow_return(row, before, on, actor)
         else:
-            deliveries.follow_sending(row, before, dispatch.counts_from, on, actor)
+            deliveries.follow_sending(row, before, dispatch.effective_sent_on, on, actor)
 
     def sending_note(self, row: Letter, dispatch: Dispatch) -> str:
         return "" if dispatch.sent_on else why_unsendable(row)

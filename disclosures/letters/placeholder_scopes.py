@@ -8,12 +8,12 @@ from collections.abc import Collection, Iterable
 
 from disclosures.letters import guidance
 from disclosures.letters.drafting import FAMILY, SHARED, SHARED_TEXTS
-from disclosures.letters.layout_blanks import unnamed_fault
+from disclosures.letters.layout_blanks import unnamed_blank_error
 from disclosures.letters.named_blanks import OFFER
 from disclosures.letters.placeholders import PLACES
 from nerima_core.printing.catalog import Layout
 from nerima_core.printing.layout_parts import PLACE, Path, default_leaves
-from nerima_core.printing.layout_validation import default_places
+from nerima_core.printing.layout_validation import default_placeholders
 from nerima_core.printing.prose.placeholders import alphanumerics
 
 _REQUEST = "name requester receipt received_on kind act data subject extent ward hall issuer signature office"
@@ -80,12 +80,12 @@ def placeholders(layout: Layout) -> dict[str, str]:
     return names if layout["code"] == SHARED else names | SHARED_TEXTS
 
 
-def fault_of(layout: Layout, path: Path, text: str, essentials: Collection[str]) -> str:
+def placeholder_error(layout: Layout, path: Path, text: str, essentials: Collection[str]) -> str:
     """Return an error message if `text` uses placeholders that do not suit the layout's part at `path`; otherwise "".
 
     `essentials` are legally required phrases, whose lines an empty placeholder must not remove.
     """
-    if fault := unnamed_fault(path, text):
+    if fault := unnamed_blank_error(path, text):
         return fault
     used = [name for name in PLACE.findall(text) if name in PLACES or name in SHARED_TEXTS]
     if not used:
@@ -95,12 +95,12 @@ def fault_of(layout: Layout, path: Path, text: str, essentials: Collection[str])
     always, known = _scope(layout)[0], placeholders(layout)
     # Placeholders that the default layout uses in this part count as safe: the letter editor prompts for a missing
     # value.
-    sure = [name for name in known if name in always or name in default_places(layout["code"], path)]
+    sure = [name for name in known if name in always or name in default_placeholders(layout["code"], path)]
     is_single = path in (_TITLE, _TO) or path[-1] == "heading"
     for name in used:
         if name not in known:
             names = sure if is_single or path == _LEAD else known
-            return f"「{{{name}}}」は、この通知書では値が入らないため使えません。{_way_out(names)}"
+            return f"「{{{name}}}」は、この通知書では値が入らないため使えません。{_usable_placeholders_hint(names)}"
         is_guidance = path[-2:] == (guidance.GUIDANCE, "text")
         if name == guidance.TOTAL and not is_guidance:
             return f"「{{{name}}}」は、「この後の手続」の文でのみ使えます。その欄に移してください。"
@@ -108,11 +108,15 @@ def fault_of(layout: Layout, path: Path, text: str, essentials: Collection[str])
             return f"「{{{name}}}」は、「開示の実施」の文でのみ使えます。その欄に移してください。"
         if is_single and name not in sure:
             why = "複数行の文が入る" if name in SHARED_TEXTS else "値がない場合がある"
-            return f"「{{{name}}}」は、{why}ため、この欄では使えません。{_way_out(sure)}"
-    if path == _LEAD and not any(alphanumerics(line) and not _conditions(line, sure) for line in text.split("\n")):
-        name = min(_conditions(text, sure))
-        return f"「{{{name}}}」に値がないと、本文の全体が省略されます。別の行に移すか、{_way_out(sure)}"
-    return _endangered(layout, path, text, essentials)
+            return f"「{{{name}}}」は、{why}ため、この欄では使えません。{_usable_placeholders_hint(sure)}"
+    if path == _LEAD and not any(
+        alphanumerics(line) and not _optional_placeholders(line, sure) for line in text.split("\n")
+    ):
+        name = min(_optional_placeholders(text, sure))
+        return (
+            f"「{{{name}}}」に値がないと、本文の全体が省略されます。別の行に移すか、{_usable_placeholders_hint(sure)}"
+        )
+    return _essential_phrase_error(layout, path, text, essentials)
 
 
 def _scope(layout: Layout) -> tuple[set[str], set[str]]:
@@ -127,12 +131,12 @@ def _is_filled(path: Path) -> bool:
     return path in (_TITLE, _TO, _LEAD) or (path[1:2] == ("sections",) and path[-1] in ("heading", "text"))
 
 
-def _conditions(text: str, sure: Collection[str]) -> set[str]:
+def _optional_placeholders(text: str, sure: Collection[str]) -> set[str]:
     """Return the placeholders in `text` that may be empty, and would then remove its line from a letter."""
     return {name for name in PLACE.findall(text) if name in PLACES and name not in sure}
 
 
-def _endangered(layout: Layout, path: Path, text: str, essentials: Collection[str]) -> str:
+def _essential_phrase_error(layout: Layout, path: Path, text: str, essentials: Collection[str]) -> str:
     """Return an error message if an empty placeholder could drop a legally required phrase; otherwise "".
 
     Each phrase in `essentials` must be printed whenever the default layout would print it.
@@ -140,7 +144,7 @@ def _endangered(layout: Layout, path: Path, text: str, essentials: Collection[st
     always = _scope(layout)[0]
 
     def conditions(words: str, whole: str) -> list[set[str]]:
-        return [_conditions(line, always) for line in whole.split("\n") if words in line]
+        return [_optional_placeholders(line, always) for line in whole.split("\n") if words in line]
 
     for words in (one for one in essentials if one in text):
         ours = conditions(words, text)
@@ -154,5 +158,5 @@ def _endangered(layout: Layout, path: Path, text: str, essentials: Collection[st
     return ""
 
 
-def _way_out(names: Iterable[str]) -> str:
+def _usable_placeholders_hint(names: Iterable[str]) -> str:
     return f"この欄で使える{'、'.join(f'{{{name}}}' for name in names)}に修正してください。"

@@ -19,10 +19,10 @@ _REFUSING = (
 _NUMBER = r"[0-9一二三四五六七八九十百]+"
 _CITATION = re.compile(rf"第?{_NUMBER}[条項号](?:の{_NUMBER})?(?:ただし書|本文|柱書き?|[イロハニホヘト](?![ァ-ー]))?")
 # Matches an item (号) of 第78条第1項, or an article that puts the data outside the scope of a request.
-_HEAD = re.compile(rf"(?:78|七十八)条.*?{_NUMBER}号|(?<!\d)(?:2|60|76|124)条")
+_GROUND_CITATION = re.compile(rf"(?:78|七十八)条.*?{_NUMBER}号|(?<!\d)(?:2|60|76|124)条")
 _GROUNDS = {
-    OutcomeKind.REFUSED: (_HEAD, "法第78条第1項の該当する号"),
-    OutcomeKind.EXISTENCE_REFUSED: (_HEAD, "存否を答えると開示することになる情報の、法第78条第1項の号"),
+    OutcomeKind.REFUSED: (_GROUND_CITATION, "法第78条第1項の該当する号"),
+    OutcomeKind.EXISTENCE_REFUSED: (_GROUND_CITATION, "存否を答えると開示することになる情報の、法第78条第1項の号"),
     OutcomeKind.DECLINED: (re.compile(f"{_NUMBER}条"), "応じない根拠の条文"),
 }
 # Vocabulary of the statute and of the decision itself. A reason that uses only these words states no facts of the case.
@@ -50,7 +50,7 @@ def phrase_for(case: DisclosureRequest, phrase: str) -> str:
     return phrase.replace(_REQUESTER, "本人") if case.requester_kind.is_representative else phrase
 
 
-def worded(phrase: str, facts: str, article: str = "") -> list[str]:
+def reason_lines(phrase: str, facts: str, article: str = "") -> list[str]:
     """Return the lines of a reason, built from a stock phrase, the case's `facts` and an optional `article` to cite.
 
     The facts replace the phrase's last line if that is a prompt, else fill its first blank, else are appended.
@@ -63,7 +63,7 @@ def worded(phrase: str, facts: str, article: str = "") -> list[str]:
     return [line for line in (f"{text}（{article}）" if article else text, facts or prompt) if line]
 
 
-def says_nothing(reason: str) -> bool:
+def is_boilerplate_reason(reason: str) -> bool:
     """Return whether a filled-in reason only repeats the wording of the statute or the decision.
 
     This is a vocabulary heuristic, so it only causes warnings and never blocks a letter.
@@ -72,16 +72,16 @@ def says_nothing(reason: str) -> bool:
     return bool(alphanumerics(reason)) and not is_unfilled(reason) and not _OTHER_WORD.search(rest)
 
 
-def doubts(letter: Letter, words: Words) -> Iterator[str]:
+def reason_warnings(letter: Letter, words: Words) -> Iterator[str]:
     """Yield warning messages about the reasons given in a decision notice."""
     if letter.kind != LetterKind.DECISION:
         return
     texts = {one["key"]: one["text"] for one in words["sections"]}
     rows = [line.split(BAR) for line in texts.get("withheld", "").splitlines()]
-    if parts := "」「".join(cells[1] for cells in rows if len(cells) > 2 and says_nothing(cells[-1])):
+    if parts := "」「".join(cells[1] for cells in rows if len(cells) > 2 and is_boilerplate_reason(cells[-1])):
         place = "「裁決に基づく決定」の修正" if letter.follows_ruling else "「対象文書と開示しない部分の編集」"
         yield f"「{parts}」を開示しない理由が、{_ASK_FOR_FACTS}請求のページの{place}で記載してください。"
-    yield from _wording_doubts(words, texts)
+    yield from _wording_warnings(words, texts)
     result = next((kind for kind in _REFUSING if code_of(letter) == decision_code(kind)), None)
     if not letter.follows_ruling and letter.outcome and letter.outcome.kind == OutcomeKind.PARTLY_ACCEPTED:
         result = OutcomeKind.PARTLY_ACCEPTED
@@ -92,7 +92,7 @@ def doubts(letter: Letter, words: Words) -> Iterator[str]:
         pattern, ground = _GROUNDS[result]
         if not pattern.search(reason):
             yield f"理由に、根拠の条文がありません。{ground}を、{_IN_THE_CASE}"
-    if says_nothing(reason):
+    if is_boilerplate_reason(reason):
         yield f"理由が、{_ASK_FOR_FACTS}{_IN_THE_CASE}"
     if result == OutcomeKind.EXISTENCE_REFUSED and _names_a_document(letter, texts):
         yield "対象文書の件名が記載されています。文書があることが分かるため、削除してください（法第81条）。"
@@ -100,10 +100,10 @@ def doubts(letter: Letter, words: Words) -> Iterator[str]:
         yield "記載しないこととした対象文書の件名が、本文にあります。不開示情報が分からないか確認してください。"
 
 
-def _wording_doubts(words: Words, texts: dict[str, str]) -> Iterator[str]:
+def _wording_warnings(words: Words, texts: dict[str, str]) -> Iterator[str]:
     if _REQUESTER in texts.get("withheld", "") + texts.get("reason", "") and is_to_representative(words):
         yield f"代理人の請求です。理由の「{_REQUESTER}」が本人を指すときは、「本人」に改めてください。"
-    if says_nothing(texts.get("absent_reason", "")):
+    if is_boilerplate_reason(texts.get("absent_reason", "")):
         yield "保有していない理由に、廃棄した、作成していないなどの事実を記載してください。"
 
 

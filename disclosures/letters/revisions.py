@@ -38,7 +38,7 @@ def citation(decision: Decision, organ: Organ) -> str:
     return as_notified(f"{day}付けの「{decision.words}」の決定{told}")
 
 
-def name_earlier(letter: Letter, words: dict[str, Any]) -> None:
+def cite_earlier_decision(letter: Letter, words: dict[str, Any]) -> None:
     """Add the earlier decision and the reason for revising it to the draft of a revised decision's notice.
 
     For a revocation (職権取消し), the title and lead are replaced, and only the subject, appeal and contact sections of

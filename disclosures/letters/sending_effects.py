@@ -7,7 +7,7 @@ from datetime import date, timedelta
 from django.db.models import Model
 
 from disclosures.cases.responsible_organs import Organ, ResponsibleOrgans
-from disclosures.deadlines.notice_dates import ACTS, TERMS, is_of_earlier_term, left_on
+from disclosures.deadlines.notice_dates import ACTS, TERMS, date_if_sent, is_of_earlier_term
 from disclosures.deadlines.services.deadlines import deadline_of
 from disclosures.deadlines.terms import NoticeTooLate
 from disclosures.execution.recipients import untold
@@ -16,10 +16,10 @@ from disclosures.letters import values
 from disclosures.letters.date_extraction import days_in
 from disclosures.letters.drafting import COUNTED_FROM, Words
 from disclosures.letters.named_blanks import NAMED
-from disclosures.letters.notified_values import told_in
+from disclosures.letters.notified_values import notified_values_in
 from disclosures.letters.objection_period import EXECUTION
 from disclosures.letters.subjects import ABOUT, PARTY_LETTERS, REPEATED, subjects_of
-from disclosures.letters.visit_days import granted_day, time_to_come
+from disclosures.letters.visit_days import granted_day, postal_lead_time
 from disclosures.models import Letter, LetterKind
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches import kinds
@@ -53,10 +53,10 @@ def registered_day(letter: Letter) -> date | None:
     if letter.recipient and letter.case.recipient_notices.filter(untold(), pk=letter.recipient.pk).exists():
         return None  # also if more data was corrected after the recipient's last notice
     is_of_earlier_decision = letter.third_party and letter.outcome and not is_told(letter.third_party, letter.outcome)
-    return None if is_of_earlier_decision else left_on(*told_field(letter))
+    return None if is_of_earlier_decision else date_if_sent(*notified_day_field(letter))
 
 
-def sets_day(letter: Letter) -> bool:
+def sets_notified_day(letter: Letter) -> bool:
     """Return whether sending this letter sets a notification date in the request."""
     is_first_notice = letter.kind == LetterKind.DECISION and not letter.follows_ruling
     return (
@@ -73,7 +73,7 @@ def sets_day(letter: Letter) -> bool:
     )
 
 
-def told_days(letter: Letter, *own: date | None) -> list[date | None]:
+def notified_days(letter: Letter, *own: date | None) -> list[date | None]:
     """Return, for each hypothetical sending date in `own`, the date on which the letter's content counts as notified.
 
     That is the day by which every issuing organ has sent its first letter on the subject, or None if one has not. A
@@ -97,7 +97,7 @@ def told_days(letter: Letter, *own: date | None) -> list[date | None]:
     return found
 
 
-def told_field(letter: Letter) -> tuple[Model | None, str]:
+def notified_day_field(letter: Letter) -> tuple[Model | None, str]:
     """Return the model instance and the name of its date field that record when this letter's content was notified."""
     return {
         LetterKind.DECISION: (letter.outcome, "notified_on"),
@@ -126,9 +126,9 @@ def require_timely(letter: Letter, words: Words, day: date) -> None:
         except NoticeTooLate as late:
             raise NoticeTooLate(f"{late}。この通知書は送付できません。速やかに決定してください。") from None
     replaced = replaced_by(letter)
-    if (replaced and replaced.counts_from) or (letter.kind == LetterKind.DECISION and COUNTED_FROM in words):
+    if (replaced and replaced.effective_sent_on) or (letter.kind == LetterKind.DECISION and COUNTED_FROM in words):
         return
-    _require_time_to_come(letter, words, day)
+    _require_time_to_visit(letter, words, day)
     headings = {section["key"]: section["heading"] for section in words["sections"]}
     for name in _PERIODS:
         last = values.day_in(words, name) or _last_written_day(words, NAMED[name].section, letter.paper_day)
@@ -142,9 +142,9 @@ def require_timely(letter: Letter, words: Words, day: date) -> None:
             )
 
 
-def _require_time_to_come(letter: Letter, words: Words, day: date) -> None:
+def _require_time_to_visit(letter: Letter, words: Words, day: date) -> None:
     """Raise DomainError if a letter sent on `day`, after its own date, would arrive too late for the offered visit."""
-    offered = told_in(words, letter.paper_day).offered_days
+    offered = notified_values_in(words, letter.paper_day).offered_days
     if not offered or day <= letter.paper_day:
         return
     wished_on = granted_day(letter)
@@ -152,7 +152,7 @@ def _require_time_to_come(letter: Letter, words: Words, day: date) -> None:
         last_day = last_to_send = wished_on
     else:
         last_day = offered[-1]
-        last_to_send = last_day - max(time_to_come(offered[0], letter.paper_day), timedelta(days=1))
+        last_to_send = last_day - max(postal_lead_time(offered[0], letter.paper_day), timedelta(days=1))
     if day > last_to_send:
         raise DomainError(
             f"案内した来庁の日（{format_date(last_day)}）に間に合わないため、{format_date(day)}には送付できません。"
@@ -179,6 +179,6 @@ def _counted_day(letter: Letter, day: date | None) -> date | None:
     """
     replaced = replaced_by(letter) if day and letter.kind in TERMS else None
     while day and replaced:
-        day = min(day, replaced.counts_from or day, *(sent_on for sent_on, _ in replaced.returned_days))
+        day = min(day, replaced.effective_sent_on or day, *(sent_on for sent_on, _ in replaced.returned_days))
         replaced = replaced.replaces
     return day

@@ -120,20 +120,20 @@ def _is_superseded(case: DisclosureRequest, subject: Subject) -> bool:
         return appeal.ruled_on is not None and appeal.consulted_on is None
     if subject.kind != LetterKind.DECISION or outcome is None:
         return False
-    further = prefetches.standing(case, "outcomes") if outcome.is_replaced else []
+    further = prefetches.active_rows(case, "outcomes") if outcome.is_replaced else []
     if any(one.earlier_id == outcome.pk and one.revision != Revision.SUPPLEMENT and one.notified_on for one in further):
         return True
     # The requester's own win leaves a first notice owed that never went out.
     return appeal is None and any(
         appeal_rules.overturns(one) and (one.is_by_third_party or outcome.notified_on)
-        for one in prefetches.standing(case, "appeals")
+        for one in prefetches.active_rows(case, "appeals")
         if one.outcome_id == outcome.pk and one.organ_id in (None, subject.organ and subject.organ.pk)
     )
 
 
 def letter_of(draft: Outcome | None) -> Letter | None:
     """The letter that goes to 決裁 with the draft of a decision."""
-    letters = prefetches.every(draft.case, "letters") if draft and draft.pk else []
+    letters = prefetches.all_rows(draft.case, "letters") if draft and draft.pk else []
     return next((one for one in letters if one.outcome_id == draft.pk and one.status == PaperStatus.DRAFT), None)
 
 
@@ -154,21 +154,21 @@ def _writers(subject: Subject, holders: ResponsibleOrgans) -> Sequence[Organ]:
 
 
 def _on_the_way(case: DisclosureRequest) -> Iterator[Subject]:
-    for correction in prefetches.standing(case, "corrections"):
+    for correction in prefetches.active_rows(case, "corrections"):
         words = f"{format_date(correction.asked_on)}に求めた補正"
         yield Subject(LetterKind.CORRECTION, words, correction=correction)
     if case.extended_on is not None:
         yield Subject(LetterKind.EXTENSION)
     if case.mass_notified_on is not None:
         yield Subject(LetterKind.MASS)
-    for number, party in enumerate(prefetches.standing(case, "third_parties"), 1):
+    for number, party in enumerate(prefetches.active_rows(case, "third_parties"), 1):
         words = f"第三者{number}、{format_date(party.asked_on)}照会"
         yield Subject(LetterKind.THIRD_PARTY, words, third_party=party)
 
 
 def _decided(case: DisclosureRequest) -> Iterator[Subject]:
-    heard = prefetches.standing(case, "third_parties")
-    decisions = [row for row in prefetches.standing(case, "outcomes") if row.kind not in ENDINGS]
+    heard = prefetches.active_rows(case, "third_parties")
+    decisions = [row for row in prefetches.active_rows(case, "outcomes") if row.kind not in ENDINGS]
     for outcome in decisions:
         decided = f"{format_date(outcome.decided_on)}決定"
         yield Subject(LetterKind.DECISION, f"{words_of(outcome)}、{decided}", outcome=outcome)
@@ -183,7 +183,7 @@ def _decided(case: DisclosureRequest) -> Iterator[Subject]:
 
 
 def _complaints(case: DisclosureRequest) -> Iterator[Subject]:
-    for number, appeal in enumerate(prefetches.standing(case, "appeals"), 1):
+    for number, appeal in enumerate(prefetches.active_rows(case, "appeals"), 1):
         words = f"{number}件目、{format_date(appeal.filed_on)}の審査請求"
         yield Subject(LetterKind.CONSULTATION, words, outcome=appeal.outcome, appeal=appeal)
         if appeal.has_needless_consultation:
@@ -192,7 +192,7 @@ def _complaints(case: DisclosureRequest) -> Iterator[Subject]:
             yield Subject(LetterKind.RULING, f"{words}の裁決の案", outcome=appeal.outcome, appeal=appeal, party=first)
         for place, party in enumerate(appeal_rules.parties_of(appeal), 1):
             to = f"{number}件目、関係人{place}：{party.get_role_display()}"
-            owed = notices.owed(party)
+            owed = notices.required_notices(party)
             for kind, day in PARTY_LETTERS.items():
                 if day in owed or (kind == LetterKind.CONSULTATION_TOLD and approval_bundles.is_notified_ahead(party)):
                     code = _layout_for(kind, party)
@@ -205,7 +205,7 @@ def _complaints(case: DisclosureRequest) -> Iterator[Subject]:
 
 def _layout_for(kind: LetterKind, party: AppealParty) -> str:
     """A new decision to disclose is told to a third party as a first one is (法第86条第3項)."""
-    wait = notices.wait_of(party) if kind == LetterKind.RULING_TOLD else None
+    wait = notices.third_party_period(party) if kind == LetterKind.RULING_TOLD else None
     return f"{FAMILY}{LetterKind.THIRD_PARTY_TOLD}" if wait and wait.follows_decision else ""
 
 

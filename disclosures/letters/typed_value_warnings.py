@@ -43,4 +43,4 @@ def unstored_figures(words: values.Words, paper_day: date) -> list[str]:
 def _stored(words: values.Words) -> set[str]:
     units = {BlankKind.DAY: "", BlankKind.YEN: "円"}
     names = [name for name, blank in NAMED.items() if blank.kind in units]
-    return {values.spelled_in(words, name) + units[NAMED[name].kind] for name in names}
+    return {values.formatted_value_in(words, name) + units[NAMED[name].kind] for name in names}

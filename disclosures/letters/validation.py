@@ -9,7 +9,7 @@ from disclosures.appeals.current_decision import documents_of
 from disclosures.cases.responsible_organs import is_outside_the_act
 from disclosures.deadlines.services.deadlines import policy_of
 from disclosures.deadlines.terms import open_day
-from disclosures.decisions.title_checks import untold_after
+from disclosures.decisions.title_checks import with_unprinted_titles
 from disclosures.kinds import ACT_BEGINS
 from disclosures.letters import execution_terms, fact_snapshots, objection_period, values
 from disclosures.letters.date_extraction import ANNOUNCING, EXECUTE_ON, days_in
@@ -24,7 +24,7 @@ from disclosures.letters.drafting import (
     owes_advice,
     tells_disclosure,
 )
-from disclosures.letters.notified_values import told_in
+from disclosures.letters.notified_values import notified_values_in
 from disclosures.letters.redraft_merge import FACTS
 from disclosures.letters.visit_days import granted_day
 from disclosures.models import DisclosureRequest, Letter, LetterKind, OutcomeKind
@@ -47,12 +47,12 @@ _PERIOD = re.compile(r"[1-9]\d*(?:日|週間|[かヶ箇]月)間?以内")
 _WITH_PERIOD = {LetterKind.CORRECTION: ("correct_by", "correction"), LetterKind.ORDER: ("order_by", "order")}
 _FROM_PHRASES = ("reason", "special_reason", "remarks", "withheld")
 _ASKS_READER = ("correction", "order")
-_HEAD = {"title": "標題", "to_name": "宛名", "issuer": "発出者", "lead": "前文"}
+_HEADER_LABELS = {"title": "標題", "to_name": "宛名", "issuer": "発出者", "lead": "前文"}
 
 
-def unfilled(words: Words) -> list[Blocker]:
+def unfilled_blockers(words: Words) -> list[Blocker]:
     """Return a Blocker for each part of a letter that is required but empty, or that still has an unfilled blank."""
-    parts = [(name, label, words[name], True) for name, label in _HEAD.items()]
+    parts = [(name, label, words[name], True) for name, label in _HEADER_LABELS.items()]
     parts.append(("to_address", "住所", words["to_address"], False))
     for one in words["sections"]:
         text = REQUEST.sub("", one["text"]) if one["key"] in _ASKS_READER else one["text"]
@@ -78,15 +78,15 @@ def validation_errors(letter: Letter, words: Words) -> list[Blocker]:
     if is_outside_the_act(letter.case, letter.organ) and ACT_CITATION.search(words["lead"]):
         found.append(Blocker.in_field("lead", "前文の根拠", "議会には法が適用されません。議会の条例を記入してください"))
     in_case = list(_blanks_in_case(letter, words))
-    blank = in_case + [gap for gap in unfilled(words) if gap.field not in {one.field for one in in_case}]
+    blank = in_case + [gap for gap in unfilled_blockers(words) if gap.field not in {one.field for one in in_case}]
     wrong = [*_wrong_issuer(letter, words), *_wrong_advice(letter, words), *_wrong_offer(letter, words)]
     wrong += [
-        *_no_period(letter, words),
+        *_missing_period(letter, words),
         *_wrong_execution_day(letter, words),
-        *fact_snapshots.departures(letter, words),
+        *fact_snapshots.contradiction_blockers(letter, words),
     ]
-    wrong += [Blocker.in_field(*fault) for fault in letter_facts.faults(letter, words)]
-    wrong += [Blocker.in_field(*fault) for fault in redaction.quotations(letter, words)]
+    wrong += [Blocker.in_field(*fault) for fault in letter_facts.ruling_errors(letter, words)]
+    wrong += [Blocker.in_field(*fault) for fault in redaction.leak_errors(letter, words)]
     wrong += _unchecked_titles(letter, words)
     return found + blank + [gap for gap in wrong if gap.field not in {one.field for one in blank}]
 
@@ -113,7 +113,7 @@ def _unchecked_titles(letter: Letter, words: Words) -> Iterator[Blocker]:
     if appeal is None or appeal.new_kind or code_of(letter) != decision_code(OutcomeKind.PARTIAL):
         return
     for section in words["sections"]:
-        if section["key"] == "documents" and untold_after(appeal, documents_of(appeal)):
+        if section["key"] == "documents" and with_unprinted_titles(appeal, documents_of(appeal)):
             problem = "請求のページで裁決に基づく決定を入力し、件名に開示しない情報がないことを確認してください"
             yield Blocker.in_field("text_documents", section["heading"], problem)
 
@@ -153,7 +153,9 @@ def _wrong_offer(letter: Letter, words: Words) -> Iterator[Blocker]:
     if first and any(day < first for day in _named_days(letter, words, offered)):
         problem = f"第三者が反対しているため、{format_date(first)}以後の日にしてください"
         yield Blocker.in_field(f"text_{objection_period.EXECUTION}", "開示の実施の日", problem)
-    for problem in dict.fromkeys(execution_terms.problems_of(offered, letter.paper_day, words.get(values.VALUES, {}))):
+    for problem in dict.fromkeys(
+        execution_terms.date_and_time_errors(offered, letter.paper_day, words.get(values.VALUES, {}))
+    ):
         yield Blocker.in_field(f"text_{objection_period.EXECUTION}", "開示を実施できる日時", problem)
     if problem := _why_nobody_can_come(letter, words, offered):
         yield Blocker.in_field(f"text_{objection_period.EXECUTION}", "開示を実施できる日時", problem)
@@ -163,7 +165,7 @@ def _why_nobody_can_come(letter: Letter, words: Words, text: str) -> str:
     wished_on = granted_day(letter)
     if wished_on and wished_on < letter.paper_day and COUNTED_FROM not in words and format_date(wished_on) in text:
         return "請求者の希望する日を経過しています。希望どおりに実施できる旨の記載を改めてください"
-    days = told_in(words, letter.paper_day).offered_days
+    days = notified_values_in(words, letter.paper_day).offered_days
     if days and days[-1] == letter.paper_day != wished_on:
         return "通知書が届いてから来庁できる日がありません。終了の日を、書類の日付より後にしてください"
     return ""
@@ -178,10 +180,10 @@ def _named_days(letter: Letter, words: Words, text: str) -> list[date]:
     if letter.outcome and not letter.outcome.is_as_wished:
         ignored.add(letter.case.wished_on)
     days = [day for day in days_in(objection_period.without_unmet_wish(text), letter.paper_day) if day not in ignored]
-    return [*days, *told_in(words, letter.paper_day).offered_days]
+    return [*days, *notified_values_in(words, letter.paper_day).offered_days]
 
 
-def _no_period(letter: Letter, words: Words) -> Iterator[Blocker]:
+def _missing_period(letter: Letter, words: Words) -> Iterator[Blocker]:
     """Yield a Blocker if a letter that demands a correction (補正) sets no period or future deadline.
 
     The law requires a reasonable period, 「相当の期間を定めて」 (法第77条第3項, 第91条第3項, 第99条第3項;
@@ -209,7 +211,7 @@ def _wrong_execution_day(letter: Letter, words: Words) -> Iterator[Blocker]:
     first = objection_period.execution_day(letter, objection_period.waits_since(letter))
     for one in words["sections"]:
         if first and one["key"] == EXECUTE_ON:
-            day = told_in(words, letter.paper_day).execute_on
+            day = notified_values_in(words, letter.paper_day).execute_on
             if day is None or day < first or open_day(policy_of(letter.case), day) != day:
                 yield Blocker.in_field(
                     f"text_{EXECUTE_ON}", one["heading"], f"{format_date(first)}以後の開庁日を記入してください"

@@ -8,9 +8,9 @@ from disclosures.letters.typed_value_warnings import unstored_figures
 from disclosures.models import Letter, Method
 
 
-def value_cautions(letter: Letter, words: values.Words) -> Iterator[str]:
+def value_warning_messages(letter: Letter, words: values.Words) -> Iterator[str]:
     edited = [name for name in EDITABLE if name in words.get(values.EDITED, [])]
-    known = [f"{EDITABLE[name].label}は{text}" for name in edited if (text := values.spelled_in(words, name))]
+    known = [f"{EDITABLE[name].label}は{text}" for name in edited if (text := values.formatted_value_in(words, name))]
     if known:
         yield f"本文が直接編集されています。{'、'.join(known)}として扱います。異なるときは、その欄で変更してください。"
     if figures := "」「".join(unstored_figures(words, letter.paper_day)):

@@ -63,10 +63,10 @@ def day_in(words: Mapping[str, Any], name: str) -> date | None:
     return date.fromisoformat(value) if value else None
 
 
-def spelled_in(words: Mapping[str, Any], name: str) -> str:
+def formatted_value_in(words: Mapping[str, Any], name: str) -> str:
     """Return the stored value `name` formatted for display, or "" while it is unknown."""
     value = words.get(VALUES, {}).get(name)
-    return blanks.spelled(NAMED[name].kind, value) if value else ""
+    return blanks.format_value(NAMED[name].kind, value) if value else ""
 
 
 def lines_of(words: Mapping[str, Any]) -> list[LetterLine]:
@@ -115,7 +115,7 @@ def store_marked(words: Words, facts: Mapping[str, str], owed: Iterable[str], pa
         for place, text_line in enumerate(text_lines):
             if _MARKED.search(text_line):
                 line = _marked_line(part, clean(text_line), facts)
-                values |= {name: _understood(name, facts[name], "", paper_day) for name in line.names}
+                values |= {name: _parsed_value(name, facts[name], "", paper_day) for name in line.names}
                 text_lines[place] = line.text
                 lines.append(line)
         _set_text(words, part, "\n".join(text_lines))
@@ -132,13 +132,13 @@ def enter(words: Words, name: str, value: str) -> None:
     Raises ValidationError if the text has neither a blank for the value nor the value itself.
     """
     lines = lines_of(words)
-    if not any(name in line.names for line in lines) and not _adopt(words, lines, name, value):
-        spelled = blanks.spelled(NAMED[name].kind, value) + blanks.UNITS.get(NAMED[name].kind, "")
+    if not any(name in line.names for line in lines) and not _bind_written_value(words, lines, name, value):
+        spelled = blanks.format_value(NAMED[name].kind, value) + blanks.UNITS.get(NAMED[name].kind, "")
         raise ValidationError(f"本文に「{spelled}」がありません。本文にも同じように記載してください。")
     for line in lines:
         before = line.text
         for place in (place for place, held in enumerate(line.names) if held == name):
-            line.printed[place] = blanks.spelled(NAMED[name].kind, value, line.fixed[place])
+            line.printed[place] = blanks.format_value(NAMED[name].kind, value, line.fixed[place])
         text_lines = _texts(words)[line.part].splitlines()
         _set_text(words, line.part, "\n".join(line.text if text == before else text for text in text_lines))
     words[VALUES][name] = value
@@ -146,7 +146,7 @@ def enter(words: Words, name: str, value: str) -> None:
     _store_lines(words, lines)
 
 
-def follow_text(words: Words, paper_day: date) -> set[str]:
+def sync_with_text(words: Words, paper_day: date) -> set[str]:
     """Update the stored values from a letter's edited text, and return the names of known values whose line was
     reworded.
 
@@ -171,10 +171,10 @@ def follow_text(words: Words, paper_day: date) -> set[str]:
     drafted = [LetterLine(**line) for line in words[_DRAFTED] if not any(found[name] for name in line["names"])]
     for typed in _retyped_lines(changed + drafted, unclaimed, paper_day):
         for name, before, printed in zip(typed.names, typed.fixed, typed.printed, strict=False):
-            found[name].add(_understood(name, printed, before, paper_day))
+            found[name].add(_parsed_value(name, printed, before, paper_day))
         kept.append(typed)
     for name, value in stored.items():
-        if value and not found[name] and _adopt(words, kept, name, value):
+        if value and not found[name] and _bind_written_value(words, kept, name, value):
             found[name].add(value)
     words[VALUES] = {name: each.pop() if len(each) == 1 else None for name, each in found.items()}
     _store_lines(words, kept)
@@ -194,7 +194,7 @@ def carry_over(old: Words, new: Words, paper_day: date) -> None:
     still_drafted = [line for line in fresh if line.text in texts[line.part] or not names.intersection(line.names)]
     _store_lines(new, still_drafted + taken)
     new[EDITED] = [name for name in old.get(EDITED, []) if name in new[VALUES]]
-    follow_text(new, paper_day)
+    sync_with_text(new, paper_day)
     for name in open_names(new):
         if value := old.get(VALUES, {}).get(name):
             enter(new, name, value)
@@ -239,7 +239,7 @@ def _retyped(line: LetterLine, text: str, paper_day: date) -> LetterLine:
     typed = LetterLine(line.part, [""], [], [])
     for words, name, printed in zip(leading, line.names, match.groups(), strict=False):
         typed.fixed[-1] += words
-        if printed.removesuffix(blanks.HOUR) == TO_FILL or _understood(name, printed, words, paper_day):
+        if printed.removesuffix(blanks.HOUR) == TO_FILL or _parsed_value(name, printed, words, paper_day):
             typed.names.append(name)
             typed.printed.append(printed)
             typed.fixed.append("")
@@ -263,13 +263,13 @@ def _rewritten(
     return [name for name in known if after[name] != before[name] or clauses.get(name) != line.clauses[name]]
 
 
-def _adopt(words: Words, lines: list[LetterLine], name: str, value: str) -> bool:
+def _bind_written_value(words: Words, lines: list[LetterLine], name: str, value: str) -> bool:
     """Turn the place where the text spells out `value` into a blank in `lines`, and return whether that succeeded.
 
     It succeeds only if the value's section has exactly one such place.
     """
     kind = NAMED[name].kind
-    spelled = blanks.spelled(kind, value)
+    spelled = blanks.format_value(kind, value)
     part = NAMED[name].section if NAMED[name].section in _texts(words) else _LEAD
     pattern = re.compile(rf"(?<![\d,月]){re.escape(spelled)}(?={blanks.UNITS.get(kind, '')}(?![\d半]))")
     known = {line.text: line for line in lines if line.part == part}
@@ -288,7 +288,7 @@ def _adopt(words: Words, lines: list[LetterLine], name: str, value: str) -> bool
     return True
 
 
-def _understood(name: str, typed: str, before: str, paper_day: date) -> str | None:
+def _parsed_value(name: str, typed: str, before: str, paper_day: date) -> str | None:
     try:
         return blanks.value_of(NAMED[name].kind, typed, paper_day, before) if _FIGURE.search(typed) else None
     except ValidationError:

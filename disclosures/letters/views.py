@@ -19,7 +19,7 @@ from disclosures.cases.views.answering import RequestFormView, admit, find_reque
 from disclosures.deadlines.services.deadlines import deadline_of
 from disclosures.execution.services.fees import schedule_on
 from disclosures.letters import fact_snapshots, letter_warnings
-from disclosures.letters.current_letter import marks_in
+from disclosures.letters.current_letter import void_letter_labels
 from disclosures.letters.drafting import Words, tells_disclosure
 from disclosures.letters.forms import DraftLetterForm, IssueLetterForm, LetterForm
 from disclosures.letters.naming import Telling
@@ -32,7 +32,7 @@ from disclosures.letters.subjects import subjects_of
 from disclosures.letters.validation import has_old_layout, validation_errors, why_outdated
 from disclosures.models import DisclosureRequest, Letter, LetterKind, RequestStatus
 from disclosures.redaction.page_references import sending_cautions, why_unsendable
-from disclosures.requesters.address_changes import present_addressee
+from disclosures.requesters.address_changes import changed_addressee
 from disclosures.requesters.views.guarding import ConfidentialMixin, confidential
 from nerima_core.common.request_cache import with_request_cache
 from nerima_core.dispatches.models import Approval, Mode, Status, approval_mode
@@ -43,10 +43,10 @@ from nerima_core.dispatches.views.mixins import IssueMixin, SubmitMixin
 from nerima_core.organization import rules
 from nerima_core.organization.municipality import organ_name
 from nerima_core.printing import glyphs, output, pdf
-from nerima_core.printing.letterhead import unset_contact
+from nerima_core.printing.letterhead import missing_contact_details
 from nerima_core.printing.responses import pdf_response
 from nerima_core.web.blockers import Blocker
-from nerima_core.web.error_handling import refuse_output
+from nerima_core.web.error_handling import redirect_if_facts_changed
 from nerima_core.web.service_views import ActionView, ServiceView
 from nerima_core.web.sheets import sheet_html, sheet_pdf
 from nerima_core.web.word import word_response
@@ -57,13 +57,13 @@ _ACTIONS = ["edit_letter", "redraft_letter", "issue_letter", "drop_letter"]
 
 def letters_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any]:
     """通知書等: each by its kind, its day and its state; what it says is on a page of its own."""
-    letters, marks = prefetches.every(case, "letters"), marks_in(case)
+    letters, marks = prefetches.all_rows(case, "letters"), void_letter_labels(case)
     for letter in letters:
         letter.mark = marks.get(letter.pk, "")
     is_running = rules.may_in_state(request.user, "draft_letter", case.status) and case.status != RequestStatus.CLOSED
     return {
         "letters": letters,
-        "letters_unsent": list(letter_warnings.unsent(case, letters)) if is_running else [],
+        "letters_unsent": list(letter_warnings.unsent_extension_warnings(case, letters)) if is_running else [],
         "blank_forms": blank_forms(timezone.localdate()).items(),
     }
 
@@ -138,7 +138,7 @@ def _before_issuing(letter: Letter, words: Words, telling: list[Telling]) -> dic
         "telling": telling,
         "notes": notes,
         "warnings": list(letter_warnings.warnings_of(letter, words)),
-        "unset": unset_contact(),
+        "unset": missing_contact_details(),
     }
 
 
@@ -168,7 +168,7 @@ def _refusal(request: HttpRequest, letter: Letter, *, is_for_post: bool = False)
         return None
     words = encrypted_texts.decrypt_letter(letter)
     found = fact_snapshots.changes_of(letter, words) or fact_snapshots.new_addressee(letter, words)
-    return refuse_output(request, found, letter.get_absolute_url())
+    return redirect_if_facts_changed(request, found, letter.get_absolute_url())
 
 
 @confidential
@@ -297,13 +297,13 @@ class DropLetterView(LetterView, ActionView):
 
 
 def _find(request: HttpRequest, action: str, pk: int, number: int) -> Letter:
-    return row_of(prefetches.every(find_request(request, action, pk), "letters"), number)
+    return row_of(prefetches.all_rows(find_request(request, action, pk), "letters"), number)
 
 
 def _print(request: HttpRequest, letter: Letter, code: str, purpose: str) -> HttpResponse:
     letter.opened_words = encrypted_texts.open_letter(letter, purpose=purpose, actor=request.user)
     if code == ADDRESS:
-        letter.opened_words |= present_addressee(letter, letter.opened_words)
+        letter.opened_words |= changed_addressee(letter, letter.opened_words)
         letter.opened_words |= fact_snapshots.new_cover(letter)
     return sheet_pdf(request, code, letter, _file_name(letter))
 

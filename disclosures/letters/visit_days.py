@@ -6,7 +6,7 @@ from datetime import date, timedelta
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.letters import execution_terms, objection_period, values
 from disclosures.letters.drafting import COUNTED_FROM, Words
-from disclosures.letters.notified_values import told_in
+from disclosures.letters.notified_values import notified_values_in
 from disclosures.models import ExecutionPolicy, Letter, LetterKind
 
 _RULE = (
@@ -23,14 +23,14 @@ def granted_day(letter: Letter) -> date | None:
     return None
 
 
-def rule_of(letter: Letter, words: Words) -> str:
+def postponement_note(letter: Letter, words: Words) -> str:
     """Return the note for the approver that the offered dates may be postponed at issue; "" if they cannot move."""
-    if told_in(words, letter.paper_day).offered_days and not _are_fixed(letter, words):
+    if notified_values_in(words, letter.paper_day).offered_days and not _are_fixed(letter, words):
         return _RULE
     return ""
 
 
-def time_to_come(first_day: date, paper_day: date) -> timedelta:
+def postal_lead_time(first_day: date, paper_day: date) -> timedelta:
     """Return the time to allow for the post: from the letter's date to the first visit date, at most the office's
     default.
     """
@@ -39,7 +39,7 @@ def time_to_come(first_day: date, paper_day: date) -> timedelta:
     return timedelta(days=days if usual is None else min(days, usual))
 
 
-def follow_date(letter: Letter, words: Words, since: date, offered: Sequence[date]) -> None:
+def postpone_offered_days(letter: Letter, words: Words, since: date, offered: Sequence[date]) -> None:
     """Postpone the `offered` visit dates of a draft that was redated from `since`, if they leave too little notice.
 
     The period keeps its length, as `_RULE` explains to users. If the dates are fixed, only a first day that has become
@@ -53,7 +53,7 @@ def follow_date(letter: Letter, words: Words, since: date, offered: Sequence[dat
         return
     first_day = offered[0]
     last_day = offered[-1]
-    earliest = max(earliest, letter.paper_day + time_to_come(first_day, since))
+    earliest = max(earliest, letter.paper_day + postal_lead_time(first_day, since))
     if first_day >= earliest or last_day < letter.paper_day:  # past dates need an edit and a new approval
         return
     office = OfficeDays()

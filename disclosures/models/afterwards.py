@@ -116,7 +116,7 @@ class AppealQuerySet(SoftDeleteQuerySet):
     def redeciding(self) -> Self:
         """Return those that the requester has won, until the decision after the ruling is made.
 
-        `disclosures.appeals.searches.redeciding` says the same of loaded rows.
+        `disclosures.appeals.searches.appeal_awaiting_redecision` says the same of loaded rows.
         """
         letters = self.model._meta.get_field("letters").related_model.objects.issued().filter(kind="decision")
         won = self.standing().filter(ruling__in=(Ruling.UPHELD, Ruling.PARTLY_UPHELD), is_by_third_party=False)

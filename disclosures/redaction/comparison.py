@@ -14,7 +14,7 @@ from disclosures.models import Copy, CopyState, OriginalPage
 from disclosures.redaction import storage
 from disclosures.redaction.marks import MM, Content, core, covers, hidden_words, own_words, pages_of, size_of
 from disclosures.redaction.search import black_boxes
-from nerima_core.files.redaction_engine.burn_in import Compared
+from nerima_core.files.redaction_engine.burn_in import PageComparison
 from nerima_core.files.redaction_engine.characters import PageText, folded
 from nerima_core.files.redaction_engine.geometry import Box, bounding_box, turned
 from nerima_core.files.redaction_engine.indirect_matches import Mentions
@@ -25,10 +25,10 @@ from nerima_core.files.redaction_engine.suggestions import SuggestionKind
 from nerima_core.files.redaction_engine.word_search import (
     LONGEST_WORD,
     Hit,
+    matching_readings,
     near_matches,
     occurrences,
     readings,
-    spoken,
 )
 
 _OCR_MARGIN = 0.2  # share of an OCR character's box, per side, that may contain a neighbour or a ruled line
@@ -127,16 +127,18 @@ def confirmations_of(copy: Copy) -> list[Confirmation]:
     return [Confirmation(page, kind, [Box(*box) for box in boxes], *rest) for page, kind, boxes, *rest in rows]
 
 
-def compared_pages(copy: Copy) -> dict[int, Compared]:
+def compared_pages(copy: Copy) -> dict[int, PageComparison]:
     """Return a dict from page id to the stored result of the pixel comparison, in the copy's page order.
 
     A copy of an earlier release has no result, and gets the document's current black boxes instead.
     """
     if not copy.comparison:
         black, pages = black_boxes(copy.document), pages_of(copy.document).filter(is_excluded=False)
-        return {page.pk: Compared("auto", black.get(page.pk, ())) for page in pages}
+        return {page.pk: PageComparison("auto", black.get(page.pk, ())) for page in pages}
     return {
-        int(pk): Compared(tone, [Box(*box) for box in black], [(kind, Box(*box), text) for kind, box, text in faults])
+        int(pk): PageComparison(
+            tone, [Box(*box) for box in black], [(kind, Box(*box), text) for kind, box, text in faults]
+        )
         for pk, (tone, black, faults) in json.loads(copy.opened("comparison")).items()
     }
 
@@ -150,7 +152,7 @@ def findings_of(copy: Copy, words: Collection[tuple[str, str]] | None = None) ->
     compared = compared_pages(copy)
     pages = OriginalPage.objects.in_bulk(compared)
     numbers = {pk: number for number, pk in enumerate(compared, 1)}
-    found = list(_faults(compared)) if words is None else []
+    found = list(_pixel_findings(compared)) if words is None else []
     hidden = hidden_words(copy.case) if words is None else words
     wanted, kana = (sorted({one[at] for one in hidden}, key=lambda text: (-len(text), text)) for at in (0, 1))
     mentions = Mentions(wanted, kana, own_words(copy.case))
@@ -181,7 +183,7 @@ def findings_of(copy: Copy, words: Collection[tuple[str, str]] | None = None) ->
     return sorted((one._replace(place=place(one), reason=reason(one)) for one in found), key=lambda one: one.number)
 
 
-def _faults(compared: Mapping[int, Compared]) -> Iterator[Finding]:
+def _pixel_findings(compared: Mapping[int, PageComparison]) -> Iterator[Finding]:
     """Yield a Finding for each problem that the pixel comparison recorded.
 
     An unrendered annotation or field under a black box counts as withheld on that box's ground, and so gets a reason.
@@ -212,7 +214,7 @@ def left_legible(
     hits = [("word", hit) for word in words if folded(word) not in letters for hit in occurrences(layout, word)]
     hits += [("word", hit) for hit in mentioned if folded(hit.text) in letters]
     hits += [("reading", one) for _, hit in hits if "@" not in hit.text for one in readings(layout, hit)]
-    for one in (*kana, *sorted(spoken(layout, words), reverse=True)):
+    for one in (*kana, *sorted(matching_readings(layout, words), reverse=True)):
         hits += [("reading", hit) for hit in occurrences(layout, one, is_reading=True)]
     hits += [("near", hit) for hit in _misread(layout, words, mentions.own)]
     hits += [("mention", hit) for hit in mentioned]
@@ -222,7 +224,7 @@ def left_legible(
         if not told.issuperset(legible):
             told.update(legible)
             yield kind, Content(text.boxes(legible), hit.text, hit.before, hit.after)
-    under = (at for at, one in enumerate(text.characters) if any(map(one.box.meets, black)) and at not in told)
+    under = (at for at, one in enumerate(text.characters) if any(map(one.box.overlaps_box, black)) and at not in told)
     under = (at for at in under if any(box.holds(*text.characters[at].box.middle) for box in black))
     if cut := [at for at in under if not covers(black, [text.characters[at].box])]:
         yield "character", Content(text.boxes(cut), "".join(text.characters[at].text for at in cut))
@@ -248,7 +250,7 @@ def _misread(layout: Layout, words: Sequence[str], own: Collection[str]) -> Iter
 def _is_beside(ink: Box, box: Box) -> bool:
     x, y = (_IN_LINE, 0.0) if box.width >= box.height else (0.0, _IN_LINE)
     line = Box(box.left - x, box.top - y, box.right + x, box.bottom + y)
-    return ink.meets(line) or ink.meets(box.grown(_BESIDE))
+    return ink.overlaps_box(line) or ink.overlaps_box(box.grown(_BESIDE))
 
 
 def touched_characters(text: PageText, boxes: Sequence[Box]) -> list[tuple[Box, Box]]:
@@ -262,6 +264,6 @@ def touched_characters(text: PageText, boxes: Sequence[Box]) -> list[tuple[Box, 
         x, y = share * box.width, share * box.height
         return Box(box.left + x, box.top + y, box.right - x, box.bottom - y)
 
-    met = (one.box for one in text.characters if any(map(one.box.meets, boxes)))
-    ink = [(box, core(box)) for box in text.unread if any(map(box.meets, boxes))]
+    met = (one.box for one in text.characters if any(map(one.box.overlaps_box, boxes)))
+    ink = [(box, core(box)) for box in text.unread if any(map(box.overlaps_box, boxes))]
     return [one for one in (*((box, own(core(box))) for box in met), *ink) if not covers(boxes, [one[0]])]

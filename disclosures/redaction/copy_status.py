@@ -17,8 +17,8 @@ from disclosures.appeals.current_decision import decision_in_force
 from disclosures.models import Copy, CopyPolicy, CopyState, Document, LetterKind, MarkState, Reading
 from disclosures.models.redaction import HANDED
 from disclosures.redaction.comparison import Finding, findings_of
-from disclosures.redaction.marks import keyed, marks_of, pages_of
-from disclosures.redaction.withheld_parts import Basis, basis_of
+from disclosures.redaction.marks import keyed_digest, marks_of, pages_of
+from disclosures.redaction.withheld_parts import RedactionBasis, basis_of
 from nerima_core.common import municipality
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.write_context import Actor
@@ -29,7 +29,7 @@ from nerima_core.web.blockers import Blocker
 READ, BURN = "read-originals", "burn-copy"  # job kinds
 
 
-class Leaf(NamedTuple):
+class PageSummary(NamedTuple):
     """A summary of one page of a document's originals.
 
     `place` is its position among all pages. `number` is its page number in the copy, or None if it is excluded.
@@ -57,19 +57,19 @@ class Leaf(NamedTuple):
         return self.reading in (Reading.WAITING, Reading.UNREAD)
 
 
-class Draft:
+class RedactionState:
     """The current redaction state of one document: its pages, marks, withheld parts and latest copy."""
 
     def __init__(self, document: Document) -> None:
         self.document, self.case = document, document.case
 
     @cached_property
-    def basis(self) -> Basis:
+    def basis(self) -> RedactionBasis:
         """The parts of the document that the decision in force withholds, and any reason why no copy can be made."""
         return basis_of(self.document)
 
     @cached_property
-    def leaves(self) -> list[Leaf]:
+    def leaves(self) -> list[PageSummary]:
         """All pages of the document in order, including excluded ones."""
         ruling = self.basis.appeal.pk if self.basis.appeal else None
         found, number = [], 0
@@ -78,38 +78,38 @@ class Draft:
             pk, is_excluded, is_checked, after, reading, lock, turn = row
             number += not is_excluded
             is_checked = is_checked and after == ruling
-            found.append(Leaf(pk, place, None if is_excluded else number, is_checked, reading, lock, turn))
+            found.append(PageSummary(pk, place, None if is_excluded else number, is_checked, reading, lock, turn))
         return found
 
     @cached_property
-    def included(self) -> dict[int, Leaf]:
+    def included(self) -> dict[int, PageSummary]:
         """The pages that go into the copy, as a dict by page id."""
         return {leaf.pk: leaf for leaf in self.leaves if leaf.number}
 
     @cached_property
-    def _tallies(self) -> list[tuple[Leaf, str, int, int]]:
+    def _tallies(self) -> list[tuple[PageSummary, str, int, int]]:
         rows = marks_of(self.document).order_by().values_list("page", "state", "part_key").annotate(Count("pk"))
         found = [(self.included[page], state, key, count) for page, state, key, count in rows if page in self.included]
         return sorted(found, key=lambda row: row[0].place)
 
-    def tally(self, state: MarkState) -> Counter[Leaf]:
+    def tally(self, state: MarkState) -> Counter[PageSummary]:
         """Count the marks in `state` on each page of the copy."""
-        found: Counter[Leaf] = Counter()
+        found: Counter[PageSummary] = Counter()
         for leaf, _, _, count in (row for row in self._tallies if row[1] == state):
             found[leaf] += count
         return found
 
     @cached_property
-    def marked(self) -> dict[int, Counter[Leaf]]:
+    def marked(self) -> dict[int, Counter[PageSummary]]:
         """A dict from each withheld part's key to the number of its accepted marks on each page."""
-        found: dict[int, Counter[Leaf]] = {}
+        found: dict[int, Counter[PageSummary]] = {}
         for leaf, state, key, count in self._tallies:
             if state == MarkState.ACCEPTED:
                 found.setdefault(key, Counter())[leaf] = count
         return found
 
     @cached_property
-    def orphans(self) -> dict[int, Counter[Leaf]]:
+    def orphans(self) -> dict[int, Counter[PageSummary]]:
         """The accepted marks per page, by part key, for withheld parts that have since been changed or removed."""
         keys = {part.key for part in self.basis.parts}
         return {key: leaves for key, leaves in self.marked.items() if key not in keys}
@@ -137,7 +137,7 @@ class Draft:
             return [Blocker("写しにするページの添付")]
         bare = [str(part.number) for part in self.basis.parts if part.key not in self.marked]
         found = [Blocker(f"墨塗りのない不開示部分{'、'.join(bare)}")] if bare else []
-        return [*self.unfinished, *found, *self._against_letter()]
+        return [*self.unfinished, *found, *self._letter_mismatches()]
 
     @cached_property
     def named_pages(self) -> list[list[int]]:
@@ -150,7 +150,7 @@ class Draft:
         return sorted(rows)
 
     @cached_property
-    def told_pages(self) -> list[list[int]]:
+    def notified_pages(self) -> list[list[int]]:
         """The pages that the issued notice of the decision in force cites for this document; [] if it cites none.
 
         Each row is [document id, part key, page id, page number].
@@ -164,9 +164,9 @@ class Draft:
                 return own
         return []
 
-    def _against_letter(self) -> Iterator[Blocker]:
+    def _letter_mismatches(self) -> Iterator[Blocker]:
         numbers = {part.key: part.number for part in self.basis.parts}
-        for _, key, page, _ in self.told_pages:
+        for _, key, page, _ in self.notified_pages:
             if key in numbers and (leaf := self.included.get(page)) and leaf not in self.marked.get(key, ()):
                 yield Blocker(f"通知書に記載した{leaf.label}の不開示部分{numbers[key]}の墨塗り", f"?page={leaf.place}")
                 return
@@ -179,7 +179,7 @@ class Draft:
         """
         parts = [(part.key, part.reason) for part in self.basis.parts]
         pages = [(leaf.pk, leaf.lock) for leaf in self.leaves]
-        return keyed(self.case.key, "copy", self.basis.appeal and self.basis.appeal.pk, parts, pages)
+        return keyed_digest(self.case.key, "copy", self.basis.appeal and self.basis.appeal.pk, parts, pages)
 
     @cached_property
     def latest(self) -> Copy | None:

@@ -10,12 +10,12 @@ from django.urls import reverse
 
 from disclosures.models import Copy, Mark, MarkState, OriginalPage
 from disclosures.redaction.comparison import INK, LEAKS, Finding
-from disclosures.redaction.copy_status import Draft, Leaf
+from disclosures.redaction.copy_status import PageSummary, RedactionState
 from disclosures.redaction.marks import MM, Content, content_of, marks_in, marks_of, size_of
 from disclosures.redaction.page_references import page_list
 from disclosures.redaction.withheld_parts import WithheldPart, former_wordings
 from nerima_core.files.redaction_engine.geometry import Box, Size, bounding_box, turned
-from nerima_core.files.redaction_engine.suggestions import DOUBTS
+from nerima_core.files.redaction_engine.suggestions import UNLIKELY_NOTES
 
 _THUMBS = 12
 _MOST_HITS = 10  # listed matches on other pages; the search page shows all of a document's
@@ -31,7 +31,7 @@ class DisplayedMark(NamedTuple):
 
     pk: int
     state: str
-    leaf: Leaf
+    leaf: PageSummary
     content: Content
     boxes: Sequence[Box]
     part: WithheldPart | None
@@ -74,24 +74,26 @@ class Group(NamedTuple):
     @property
     def is_doubtful(self) -> bool:
         """Whether the suggested text is probably not personal data."""
-        return all(one.content.kind in DOUBTS for one in self.marks)
+        return all(one.content.kind in UNLIKELY_NOTES for one in self.marks)
 
 
 class Thumb(NamedTuple):
     """A page thumbnail, drawn as an outline with its black boxes."""
 
-    leaf: Leaf
+    leaf: PageSummary
     size: Size
     boxes: list[Box]
 
 
-class Screen:
+class EditorScreen:
     """The data for showing one page in the redaction editor.
 
     By default it shows the first unchecked page and selects that page's first suggestion.
     """
 
-    def __init__(self, draft: Draft, place: int | None, mark: int | None = None, part: int | None = None) -> None:
+    def __init__(
+        self, draft: RedactionState, place: int | None, mark: int | None = None, part: int | None = None
+    ) -> None:
         self.draft, self._mark, self._parts = draft, mark, {one.key: one for one in draft.basis.parts}
         leaves = draft.leaves
         first = next((leaf for leaf in draft.included.values() if not leaf.is_checked), leaves[0])
@@ -196,7 +198,7 @@ class Screen:
         ]
 
     @cached_property
-    def blocks(self) -> list[Leaf]:
+    def blocks(self) -> list[PageSummary]:
         """The first page of each block of twelve, for navigation; [] if there is only one block."""
         return self.draft.leaves[::_THUMBS] if len(self.draft.leaves) > _THUMBS else []
 
@@ -245,10 +247,10 @@ class Screen:
         return (self.leaf.turn + 90) % 360
 
 
-class Proof(NamedTuple):
+class PageToCheck(NamedTuple):
     """A page of the copy on the checker's screen, with whether it has findings."""
 
-    leaf: Leaf
+    leaf: PageSummary
     has_findings: bool
 
     @property
@@ -257,10 +259,10 @@ class Proof(NamedTuple):
         return self.has_findings or self.leaf.is_unread
 
 
-def proofs_of(draft: Draft) -> list[Proof]:
+def pages_to_check(draft: RedactionState) -> list[PageToCheck]:
     """Return all pages of the current copy for its checker, those with findings or without extracted text first."""
     flagged = {one.page for one in draft.findings}
-    proofs = (Proof(leaf, pk in flagged) for pk, leaf in draft.included.items())
+    proofs = (PageToCheck(leaf, pk in flagged) for pk, leaf in draft.included.items())
     return sorted(proofs, key=lambda one: not one.is_doubtful)
 
 
@@ -279,7 +281,9 @@ class Detail(NamedTuple):
         return f"{x - width / 2:.1f} {y - width / 6:.1f} {width:.1f} {width / 3:.1f}"
 
 
-def details_of(draft: Draft, places: Sequence[tuple[int, Content]], copy: Copy | None = None) -> list[Detail | None]:
+def details_of(
+    draft: RedactionState, places: Sequence[tuple[int, Content]], copy: Copy | None = None
+) -> list[Detail | None]:
     """Return a close-up for each (page id, content) in `places`, from the original and, if given, from `copy`.
 
     Places beyond the first `_MOST_DETAILS` distinct pages get None.
@@ -298,7 +302,7 @@ def details_of(draft: Draft, places: Sequence[tuple[int, Content]], copy: Copy |
     return [detail(pages[page], content) if page in pages else None for page, content in places]
 
 
-def dismissed_of(draft: Draft) -> list[tuple[Leaf, Content, Detail | None]]:
+def rejected_marks_of(draft: RedactionState) -> list[tuple[PageSummary, Content, Detail | None]]:
     """Return the document's rejected marks in page order as (page, content, close-up).
 
     Only a mark without text gets a close-up; the others have None.
@@ -317,12 +321,12 @@ class ShownFinding(NamedTuple):
     """
 
     finding: Finding
-    leaf: Leaf
+    leaf: PageSummary
     detail: Detail | None
     same: list[str]
 
 
-def findings_shown(draft: Draft, copy: Copy) -> list[ShownFinding]:
+def findings_shown(draft: RedactionState, copy: Copy) -> list[ShownFinding]:
     """Return the copy's findings for display, the unresolved ones first.
 
     Findings of unread ink are grouped for resolving together only if they have a close-up.

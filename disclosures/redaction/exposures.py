@@ -60,10 +60,10 @@ def find_in_sent_letters(case: DisclosureRequest) -> Iterator[Exposure]:
 def _sent_letters(case: DisclosureRequest) -> list[Letter]:
     """Return the letters that were sent to addressees other than authorities, including ones cancelled afterwards."""
     letters = case.letters.filter(issued_on__isnull=False).exclude(kind__in=TO_AUTHORITIES)
-    return [letter for letter in letters.with_dispatch().select_related("outcome") if _has_left(letter)]
+    return [letter for letter in letters.with_dispatch().select_related("outcome") if _was_sent(letter)]
 
 
-def _has_left(letter: Letter) -> bool:
+def _was_sent(letter: Letter) -> bool:
     # Sending cannot be recorded for a letter with a withheld word, so the office enters only the notification date.
     is_notice = letter.kind == LetterKind.DECISION and letter.appeal_id is None and letter.stage == "issued"
     return letter.left_on is not None or bool(is_notice and letter.outcome and letter.outcome.notified_on)

@@ -9,7 +9,7 @@ from django.core.exceptions import ValidationError
 from disclosures.cases.responsible_organs import is_outside_the_act
 from disclosures.decisions.forms.withholding import GroundChoices
 from disclosures.decisions.services.documents import Held
-from disclosures.letters.refusal_reasons import worded
+from disclosures.letters.refusal_reasons import reason_lines
 from disclosures.models import Document, Outcome, Tone
 from disclosures.redaction import handover
 from disclosures.redaction.check_forms import ConfirmPagesForm
@@ -34,7 +34,7 @@ _PAGE_CHANGES: dict[str, dict[str, Any]] = {
 }
 
 
-def _key(*, required: bool = True) -> forms.IntegerField:
+def _hidden_integer(*, required: bool = True) -> forms.IntegerField:
     messages = dict.fromkeys(("required", "invalid", "min_value", "max_value"), _GARBLED)
     return forms.IntegerField(
         required=required, min_value=0, max_value=_MOST, widget=forms.HiddenInput, error_messages=messages
@@ -112,7 +112,7 @@ class PartForm(StepForm):
         ground = phrase.ground if phrase else self.choices.grounds.get(given.get("ground", ""))
         reason = given["reason"]
         if phrase and (TO_FILL in phrase.text or not reason):
-            reason = "".join(worded(phrase.text, reason))
+            reason = "".join(reason_lines(phrase.text, reason))
         if not reason:
             raise ValidationError({"reason": "理由を入力するか、文例を選択してください。"})
         return {"held": Held(given["part"], reason, ground)}
@@ -121,7 +121,7 @@ class PartForm(StepForm):
 class EditPartForm(PartForm):
     """Form for editing an existing withheld part."""
 
-    seen = _key()
+    seen = _hidden_integer()
 
     def arguments(self) -> dict[str, Any]:
         return super().arguments() | {"seen": self.cleaned_data["seen"]}
@@ -130,14 +130,14 @@ class EditPartForm(PartForm):
 class PageForm(StepForm):
     """Base form for an editor action on one page. `lock` is the version of the page that the user saw."""
 
-    page = _key()
-    lock = _key()
+    page = _hidden_integer()
+    lock = _hidden_integer()
 
 
 class BoxForm(StepForm):
     """Base form for a redaction box, positioned in mm on the page as displayed."""
 
-    page = _key()
+    page = _hidden_integer()
     left = MillimetreField("左から", 0)
     top = MillimetreField("上から", 0)
     width = MillimetreField("幅", 0.5)
@@ -151,47 +151,47 @@ class BoxForm(StepForm):
 
 class AddMarkForm(BoxForm):
     turn = _choice(TURNS)
-    part = _key(required=False)
+    part = _hidden_integer(required=False)
 
     def arguments(self) -> dict[str, Any]:
         return super().arguments() | {"turn": int(self.cleaned_data["turn"])}
 
 
 class MoveMarkForm(BoxForm):
-    lock = _key()
-    mark = _key()
+    lock = _hidden_integer()
+    mark = _hidden_integer()
 
 
 class WholePageForm(StepForm):
     """Form for blacking out a whole page."""
 
-    page = _key()
-    part = _key(required=False)
+    page = _hidden_integer()
+    part = _hidden_integer(required=False)
 
 
 class CharactersForm(WholePageForm):
     """Form for blacking out a selected range of a page's characters."""
 
-    first = _key()
-    last = _key()
-    reading = _key()
+    first = _hidden_integer()
+    last = _hidden_integer()
+    reading = _hidden_integer()
 
 
 class RejectMarksForm(PageForm):
     """Form for rejecting redaction marks. Each value of `marks` is a mark id, or several separated by commas."""
 
     marks = forms.Field(required=False, widget=forms.MultipleHiddenInput)
-    former = _key(required=False)
+    former = _hidden_integer(required=False)
 
     def clean_marks(self) -> list[int]:
         """Return the submitted mark ids as a flat list of integers."""
-        return [_key().clean(pk) for value in self.cleaned_data["marks"] or () for pk in value.split(",")]
+        return [_hidden_integer().clean(pk) for value in self.cleaned_data["marks"] or () for pk in value.split(",")]
 
 
 class AcceptMarksForm(RejectMarksForm):
     """Form for accepting suggested marks as redactions of a withheld part."""
 
-    part = _key(required=False)
+    part = _hidden_integer(required=False)
 
 
 class PageChangeForm(PageForm):
@@ -208,13 +208,13 @@ class PageChangeForm(PageForm):
 class UndoForm(StepForm):
     """Form for undoing an operation in the redaction editor."""
 
-    edit = _key()
+    edit = _hidden_integer()
 
 
 class ReadForm(StepForm):
     """Form for extracting the text of a document's pages again."""
 
-    page = _key(required=False)
+    page = _hidden_integer(required=False)
 
 
 class WordsForm(StepForm):
@@ -224,7 +224,7 @@ class WordsForm(StepForm):
     """
 
     words = forms.CharField(label="語句", max_length=60, help_text="空白、改行、全角と半角の違いは区別しません。")
-    part = _key(required=False)
+    part = _hidden_integer(required=False)
 
 
 class MarkWordsForm(WordsForm):
@@ -278,7 +278,7 @@ class ApproveCopyForm(ConfirmPagesForm):
     """Form for approving a copy (写しの承認), confirming that every page of the file with `digest` was viewed."""
 
     digest = forms.CharField(widget=forms.HiddenInput, error_messages={"required": _GARBLED})
-    reasons = _key()
+    reasons = _hidden_integer()
 
 
 class ConfirmFindingsForm(StepForm):
@@ -307,7 +307,7 @@ class MarkFindingsForm(StepForm):
 
     digest = forms.CharField(widget=forms.HiddenInput, error_messages={"required": _GARBLED})
     cover = forms.CharField(widget=forms.HiddenInput, error_messages={"required": _GARBLED})
-    part = _key(required=False)
+    part = _hidden_integer(required=False)
 
     def clean_cover(self) -> list[str]:
         """Return the submitted finding codes as a list."""

@@ -11,7 +11,7 @@ from disclosures.cases import prefetches
 from disclosures.execution.handovers import disclosed_by, document_names
 from disclosures.models import Copy, CopyState, Document, Outcome
 from disclosures.redaction.copies import FitCopy
-from disclosures.redaction.copy_status import BURN, Draft
+from disclosures.redaction.copy_status import BURN, RedactionState
 from nerima_core.files.private import LIFETIME, Expired, PrivateFolder
 from nerima_core.files.storage import digest_of
 from nerima_core.history.errors import DomainError
@@ -26,32 +26,32 @@ class OfferedCopy(NamedTuple):
     label: str
 
 
-def drafts_of(outcome: Outcome) -> list[Draft]:
+def drafts_of(outcome: Outcome) -> list[RedactionState]:
     """Return the redaction state of each of the decision's documents that has an original attached."""
-    attached = {one.document_id for one in prefetches.standing(outcome.case, "originals")}
-    return [Draft(one) for one in prefetches.of(outcome, "documents") if one.pk in attached]
+    attached = {one.document_id for one in prefetches.active_rows(outcome.case, "originals")}
+    return [RedactionState(one) for one in prefetches.of(outcome, "documents") if one.pk in attached]
 
 
 def why_unchecked(outcome: Outcome) -> str:
     """Return an error message if the latest copy of a disclosed document awaits its check or was sent back; else ""."""
     case = outcome.case
-    latest = {copy.document_id: copy for copy in prefetches.every(case, "copies")}
+    latest = {copy.document_id: copy for copy in prefetches.all_rows(case, "copies")}
     unapproved = {key for key, copy in latest.items() if copy.state != CopyState.APPROVED}
     if not unapproved:
         return ""
-    attached = {original.document_id for original in prefetches.standing(case, "originals")}
-    return _unchecked([row.name for row in disclosed_by(outcome) if row.document.pk in unapproved & attached])
+    attached = {original.document_id for original in prefetches.active_rows(case, "originals")}
+    return _unapproved_message([row.name for row in disclosed_by(outcome) if row.document.pk in unapproved & attached])
 
 
 def require_checked(outcome: Outcome) -> None:
     """Raise DomainError if a copy of one of the decision's documents is unapproved or still being generated."""
     names = document_names(outcome.case)
     burning = [names[draft.document] for draft in drafts_of(outcome) if (job := draft.job(BURN)) and job.is_unfinished]
-    if why := why_unchecked(outcome) or _unchecked(burning):
+    if why := why_unchecked(outcome) or _unapproved_message(burning):
         raise DomainError(why)
 
 
-def _unchecked(names: Sequence[str]) -> str:
+def _unapproved_message(names: Sequence[str]) -> str:
     if not names:
         return ""
     return (
@@ -60,7 +60,7 @@ def _unchecked(names: Sequence[str]) -> str:
     )
 
 
-def offers(drafts: Sequence[Draft], user: User | None) -> Iterator[OfferedCopy]:
+def offers(drafts: Sequence[RedactionState], user: User | None) -> Iterator[OfferedCopy]:
     """Yield the copies to choose from: all approved copies as one choice, then the PDFs that `user` has flattened.
 
     A flattened PDF is an external file, and is listed only after the user has confirmed its pages.
@@ -71,7 +71,7 @@ def offers(drafts: Sequence[Draft], user: User | None) -> Iterator[OfferedCopy]:
         )
     if user is None:
         return
-    for key in cache.get(_flattened(user), []):
+    for key in cache.get(_flattened_cache_key(user), []):
         with suppress(Expired):
             folder = PrivateFolder.of(user, key)
             digest, sheets = folder.read_json("confirmed")
@@ -81,11 +81,13 @@ def offers(drafts: Sequence[Draft], user: User | None) -> Iterator[OfferedCopy]:
 def note_flattened(folder: PrivateFolder, content: bytes, user: User) -> None:
     """Make a flattened PDF selectable as a copy for the user who confirmed its pages, until its folder expires."""
     folder.write_json("confirmed", [digest_of(content), folder.read_json("pages")])
-    keys = dict.fromkeys([str(folder.key), *cache.get(_flattened(user), [])])
-    cache.set(_flattened(user), list(keys)[:20], LIFETIME.total_seconds())
+    keys = dict.fromkeys([str(folder.key), *cache.get(_flattened_cache_key(user), [])])
+    cache.set(_flattened_cache_key(user), list(keys)[:20], LIFETIME.total_seconds())
 
 
-def leaving(outcome: Outcome, given: FitCopy | None, documents: Sequence[Document]) -> tuple[list[Copy], str]:
+def copies_to_hand_over(
+    outcome: Outcome, given: FitCopy | None, documents: Sequence[Document]
+) -> tuple[list[Copy], str]:
     """Validate the copy to hand over, and return the approved copies of `documents` and the digest to record.
 
     Each copy is compared with its original again, and an unresolved finding blocks its document even on paper. An
@@ -115,7 +117,7 @@ def leaving(outcome: Outcome, given: FitCopy | None, documents: Sequence[Documen
     return copies, _digest(copies) if copies else ""
 
 
-def _deliverable(drafts: Sequence[Draft]) -> list[Copy]:
+def _deliverable(drafts: Sequence[RedactionState]) -> list[Copy]:
     return [draft.copy for draft in drafts if draft.copy and not draft.why_not_deliverable()]
 
 
@@ -124,5 +126,5 @@ def _digest(copies: Sequence[Copy]) -> str:
     return copies[0].digest if len(copies) == 1 else digest_of("\n".join(copy.digest for copy in copies).encode())
 
 
-def _flattened(user: User) -> str:
+def _flattened_cache_key(user: User) -> str:
     return f"flattened-copies:{user.pk}"

@@ -62,7 +62,7 @@ class HiddenWords:
         words = {word for word, _ in self.hidden}
         mentions = Mentions(words, {kana for _, kana in self.hidden}, own_words(self.case))
         by_title = {}
-        for document in prefetches.standing(self.case, "documents"):
+        for document in prefetches.active_rows(self.case, "documents"):
             title = document.opened("title")
             whole = {word for word in words if _has_word(folded(title), folded(word))}
             parts = {hit.text for hit in mentions.on(_as_line(title))}
@@ -75,16 +75,16 @@ class HiddenWords:
 
 
 def hidden_in(case: DisclosureRequest) -> HiddenWords:
-    return prefetches.once(case, "hidden words", lambda: HiddenWords(case))
+    return prefetches.cached_read(case, "hidden words", lambda: HiddenWords(case))
 
 
 def has_originals(case: DisclosureRequest) -> bool:
-    return prefetches.once(case, "originals", lambda: bool(prefetches.every(case, "originals")))
+    return prefetches.cached_read(case, "originals", lambda: bool(prefetches.all_rows(case, "originals")))
 
 
 def found_names(case: DisclosureRequest) -> dict[int, list[str]]:
     """Return a dict from document id to the names detected in its originals, unless their marks were rejected."""
-    return prefetches.once(case, "found names", lambda: _read_names(case) if has_originals(case) else {})
+    return prefetches.cached_read(case, "found names", lambda: _read_names(case) if has_originals(case) else {})
 
 
 def names_in(case: DisclosureRequest, text: str) -> list[str]:

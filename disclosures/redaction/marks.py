@@ -39,7 +39,7 @@ class Content(NamedTuple):
         return {
             "content": key.encrypt(json.dumps([boxes, self.text[:_LONGEST_TEXT], *self[2:]])),
             # Single characters are not grouped: 林 may be a name in one place and mean "wood" in another.
-            "words_key": keyed(key, "words", words) if 1 < len(words) <= LONGEST_WORD else None,
+            "words_key": keyed_digest(key, "words", words) if 1 < len(words) <= LONGEST_WORD else None,
         }
 
 
@@ -49,7 +49,7 @@ def content_of(mark: Mark, key: CaseKey) -> Content:
     return Content([Box(*box) for box in boxes], *texts)
 
 
-def keyed(key: CaseKey, *values: object) -> int:
+def keyed_digest(key: CaseKey, *values: object) -> int:
     """Return a 60-bit digest of `values` under the case key.
 
     Once the key is erased, guesses cannot be tested against it.
@@ -70,7 +70,7 @@ def core(box: Box) -> Box:
 def covers(boxes: Sequence[Box], others: Sequence[Box]) -> bool:
     """Return whether `boxes` together cover all of `others`, ignoring the margins of the latter."""
     for other in map(core, others):
-        near = [box.grown(_SLACK) for box in boxes if box.meets(other)]
+        near = [box.grown(_SLACK) for box in boxes if box.overlaps_box(other)]
         xs = sorted({x for box in (other, *near) for x in (box.left, box.right) if other.left <= x <= other.right})
         ys = sorted({y for box in (other, *near) for y in (box.top, box.bottom) if other.top <= y <= other.bottom})
         middles = (((x0 + x1) / 2, (y0 + y1) / 2) for (x0, x1), (y0, y1) in product(pairwise(xs), pairwise(ys)))

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator
 
 from disclosures.models import DisclosureRequest, Reading
-from disclosures.redaction.copy_status import Draft
+from disclosures.redaction.copy_status import RedactionState
 from disclosures.redaction.marks import hidden_words
 from disclosures.redaction.page_references import page_list
 from nerima_core.files.redaction_engine.ocr_charset import unreadable_letters
@@ -14,7 +14,7 @@ _LONGEST_NAME = 20  # characters; longer withheld passages are not quoted
 _MOST_NAMES = 10
 
 
-def warning_for_checker(draft: Draft, user: User) -> str:
+def warning_for_checker(draft: RedactionState, user: User) -> str:
     """Return the warning about characters that the OCR cannot read in any word that the request withholds, or "".
 
     A user who may not see the parties' names is shown only the characters.
@@ -22,7 +22,7 @@ def warning_for_checker(draft: Draft, user: User) -> str:
     return warning_about(draft, _withheld_names(draft.case), quotes=rules.may(user, "view_letter"))
 
 
-def warning_about(draft: Draft, words: Iterable[str], *, quotes: bool = True) -> str:
+def warning_about(draft: RedactionState, words: Iterable[str], *, quotes: bool = True) -> str:
     """Return a warning that the OCR cannot read some characters of `words` on the document's scanned pages.
 
     Return "" if there is no scan or no such character. With `quotes`, the affected words are listed.

@@ -11,7 +11,7 @@ from typing import Any
 from disclosures.cases import prefetches
 from disclosures.cases.responsible_organs import ResponsibleOrgans
 from disclosures.models import Document, Ground, Letter, LetterKind, OutcomeKind
-from disclosures.redaction.copy_status import Draft
+from disclosures.redaction.copy_status import RedactionState
 from disclosures.redaction.leak_check import has_originals, hidden_in, names_in
 from disclosures.redaction.title_names import likely_names_in_title
 from disclosures.redaction.withheld_parts import part_key
@@ -39,18 +39,23 @@ def sheets_of(documents: Sequence[Document]) -> dict[Document, int | None]:
     if not documents:
         return {}
     case = documents[0].case
-    copied = prefetches.once(case, "copied", lambda: {one.document_id for one in prefetches.every(case, "copies")})
-    return {one: copy.sheets if one.pk in copied and (copy := Draft(one).pending) else one.pages for one in documents}
+    copied = prefetches.cached_read(
+        case, "copied", lambda: {one.document_id for one in prefetches.all_rows(case, "copies")}
+    )
+    return {
+        one: copy.sheets if one.pk in copied and (copy := RedactionState(one).pending) else one.pages
+        for one in documents
+    }
 
 
-def pages_told(letter: Letter) -> list[list[int]]:
-    """Return the page references to store in a letter: `Draft.named_pages` of each fully checked document."""
+def pages_to_cite(letter: Letter) -> list[list[int]]:
+    """Return the page references to store in a letter: `RedactionState.named_pages` of each fully checked document."""
     return [row for draft in _drafts(letter) if not draft.unfinished for row in draft.named_pages]
 
 
 def with_pages(letter: Letter) -> Paged:
     """Return a function that prefixes a withheld part's description with its page numbers, e.g. 「1、3ページ」."""
-    told = pages_told(letter)
+    told = pages_to_cite(letter)
 
     def worded(document: Document | None, part: str, ground: Ground | None) -> str:
         key = part_key(document, part, ground) if told and document else None
@@ -67,7 +72,7 @@ def has_wrong_pages(letter: Letter, words: Mapping[str, Any]) -> bool:
     return bool(told) and told != [row for one in _drafts(letter) for row in one.named_pages if row[0] in documents]
 
 
-def quotations(letter: Letter, words: Mapping[str, Any]) -> Iterator[tuple[str, str, str]]:
+def leak_errors(letter: Letter, words: Mapping[str, Any]) -> Iterator[tuple[str, str, str]]:
     """Yield (field name, heading, error message) for each section of the letter that reveals blacked-out words."""
     for section, found in quoted_words(letter, words):
         yield f"text_{section['key']}", section["heading"], f"墨塗りした語句（{'、'.join(found)}）が記載されています"
@@ -164,16 +169,16 @@ def sending_cautions(letter: Letter) -> list[str]:
     return list(title_cautions(letter, json.loads(letter.opened("words")), "送付"))
 
 
-def _drafts(letter: Letter) -> list[Draft]:
+def _drafts(letter: Letter) -> list[RedactionState]:
     if letter.kind != LetterKind.DECISION or letter.outcome is None or not has_originals(letter.case):
         return []
     if letter.appeal and letter.appeal.draft_ruling:  # the marks are still those of the first decision
         return []
-    attached = {one.document_id for one in prefetches.standing(letter.case, "originals")}
+    attached = {one.document_id for one in prefetches.active_rows(letter.case, "originals")}
     if not attached:
         return []
     documents = ResponsibleOrgans(letter.case).documents_held(
         letter.outcome, letter.organ, is_overturned=letter.follows_ruling
     )
-    drafts = [Draft(one) for one in sorted(documents, key=lambda one: one.pk) if one.pk in attached]
+    drafts = [RedactionState(one) for one in sorted(documents, key=lambda one: one.pk) if one.pk in attached]
     return [draft for draft in drafts if not draft.basis.obstacle]

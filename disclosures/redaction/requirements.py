@@ -10,16 +10,16 @@ def needs_redaction(document: Document) -> bool:
     Before there is a decision, the withheld parts entered so far count.
     """
     case = document.case
-    documents = {row.pk for row in prefetches.standing(case, "documents") if row.outcome_id == document.outcome_id}
-    parts = prefetches.standing(case, "withholdings")
-    if any(appeal.new_kind for appeal in prefetches.standing(case, "appeals")):
-        parts = [*parts, *prefetches.standing(case, "new_withholdings")]
+    documents = {row.pk for row in prefetches.active_rows(case, "documents") if row.outcome_id == document.outcome_id}
+    parts = prefetches.active_rows(case, "withholdings")
+    if any(appeal.new_kind for appeal in prefetches.active_rows(case, "appeals")):
+        parts = [*parts, *prefetches.active_rows(case, "new_withholdings")]
     return any(part.document_id in documents for part in parts)
 
 
-def leaves_as_file(document: Document) -> bool:
+def is_delivered_as_file(document: Document) -> bool:
     """Return whether the requester wants the document as electronic data, which requires a copy made
     from the original.
     """
-    applications = prefetches.standing(document.case, "applications") if document.outcome_id else []
+    applications = prefetches.active_rows(document.case, "applications") if document.outcome_id else []
     return bool((applications[-1].method if applications else document.case.wished_method) == Method.ONLINE)

@@ -11,9 +11,9 @@ from nerima_core.files.redaction_engine.characters import folded
 from nerima_core.files.redaction_engine.geometry import Box
 from nerima_core.files.redaction_engine.word_search import (
     READING_NOTE,
+    matching_readings,
     near_matches,
     occurrences,
-    spoken,
     with_readings,
 )
 
@@ -47,7 +47,7 @@ def hits_in(document: Document, words: str) -> Iterator[SearchMatch]:
     kana = {reading for word, reading in hidden_words(document.case) if folded(word) == folded(words)}
     listed: defaultdict[int, list[Box]] = defaultdict(list)
     for page, layout in storage.layouts_of(pages):
-        kana |= spoken(layout, [words])
+        kana |= matching_readings(layout, [words])
         for hit in occurrences(layout, words):
             boxes, reading = with_readings(layout, hit)
             kana.add(reading)
@@ -71,7 +71,9 @@ def near_hits_in(document: Document, words: str) -> Iterator[SearchMatch]:
     for page, layout in storage.layouts_of(pages.exclude(reading=Reading.TEXT)):
         for hit in near_matches(layout, words):
             boxes, reading = with_readings(layout, hit)
-            boxes += [ink for ink in layout.page.unread if any(ink.grown(_LETTER).meets(box) for box in hit.boxes)]
+            boxes += [
+                ink for ink in layout.page.unread if any(ink.grown(_LETTER).overlaps_box(box) for box in hit.boxes)
+            ]
             content = Content(boxes, hit.text, hit.before, hit.after, reading and READING_NOTE.format(reading), reading)
             yield SearchMatch(page.pk, content, covers(black.get(page.pk, ()), boxes), is_near=True)
 

@@ -11,8 +11,8 @@ from disclosures.cases.steps.codes import StepCode
 from disclosures.cases.steps.progress import RequestProgress
 from disclosures.kinds import RequestKind
 from disclosures.models import CopyState
-from disclosures.redaction.copy_status import Draft
-from disclosures.redaction.requirements import leaves_as_file, needs_redaction
+from disclosures.redaction.copy_status import RedactionState
+from disclosures.redaction.requirements import is_delivered_as_file, needs_redaction
 from nerima_core.web.steps import Button, Step, StepLink
 
 _TITLE = "写しの作成"
@@ -26,7 +26,7 @@ def copies(progress: RequestProgress) -> Iterator[Step]:
     awaited = {one.outcome.pk for one in progress.awaited}
     attached = {one.document_id for one in progress.rows("originals")}
     named = {document: f"文書{number}" for number, document in enumerate(documents, 1)}
-    drafts = [Draft(one) for one in documents if one.pk in attached]
+    drafts = [RedactionState(one) for one in documents if one.pk in attached]
     drafts = [draft for draft in drafts if not draft.basis.obstacle and _is_wanted(draft)]
     bare = [one for one in documents if one.pk not in attached and one.outcome_id in (None, *awaited)]
     bare = [row for row in bare if needs_redaction(row) and (row.pages or not row.discs)]
@@ -46,5 +46,5 @@ def copies(progress: RequestProgress) -> Iterator[Step]:
         yield Step(_TITLE, code=StepCode.ORIGINALS, optional=True, links=links[1:], button=button)
 
 
-def _is_wanted(draft: Draft) -> bool:
-    return needs_redaction(draft.document) or leaves_as_file(draft.document) or draft.is_begun
+def _is_wanted(draft: RedactionState) -> bool:
+    return needs_redaction(draft.document) or is_delivered_as_file(draft.document) or draft.is_begun

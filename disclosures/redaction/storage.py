@@ -58,7 +58,7 @@ def keep(purpose: str, document: Document | Referral, content: bytes, actor: Act
 
     The file is named after the document's number, never after the upload.
     """
-    stored = issued_pdfs.keep_sealed(purpose, document, content, key=document.case.key, purpose=purpose, actor=actor)
+    stored = issued_pdfs.keep_encrypted(purpose, document, content, key=document.case.key, purpose=purpose, actor=actor)
     assert stored is not None  # noqa: S101
     return stored
 
@@ -71,7 +71,7 @@ def keep_texts(document: Document, texts: dict[int, PageText], actor: Actor) -> 
 def texts_of(pages: Iterable[OriginalPage]) -> Iterator[tuple[OriginalPage, PageText]]:
     """Yield (page, extracted text) for each of `pages` whose text has been extracted."""
     for stored, group in groupby((page for page in pages if page.text_file_id), lambda page: page.text_file_id):
-        texts = json.loads(issued_pdfs.unsealed(StoredFile.objects.get(pk=stored)))
+        texts = json.loads(issued_pdfs.decrypted_content(StoredFile.objects.get(pk=stored)))
         for page in group:
             yield page, PageText.from_json(texts[str(page.pk)])
 
@@ -91,25 +91,25 @@ def picture(stored: StoredFile, number: int, key: CaseKey, turn: int = 0) -> byt
 
     The file itself is decrypted only if the image is not cached yet.
     """
-    if not store().exists(_place(stored, number)):
-        draw(stored, issued_pdfs.unsealed(stored), [number], key)
-    with store().open(_place(stored, number)) as file:
-        png = encryption.unseal(file.read(), key, stored.name)
+    if not store().exists(_image_path(stored, number)):
+        draw(stored, issued_pdfs.decrypted_content(stored), [number], key)
+    with store().open(_image_path(stored, number)) as file:
+        png = encryption.decrypt_padded(file.read(), key, stored.name)
     return _turned(png, turn) if turn else png
 
 
 def draw(stored: StoredFile, content: bytes, numbers: Iterable[int], key: CaseKey) -> None:
     """Render and cache the images of the pages `numbers` that are not cached yet."""
-    if lacking := [number for number in numbers if not store().exists(_place(stored, number))]:
+    if lacking := [number for number in numbers if not store().exists(_image_path(stored, number))]:
         for number, png in zip(lacking, originals.pictures(content, lacking, dpi=_DPI), strict=True):
-            store().save(_place(stored, number), ContentFile(encryption.seal(png, key)))
+            store().save(_image_path(stored, number), ContentFile(encryption.encrypt_padded(png, key)))
 
 
 def discard(files: QuerySet[StoredFile], *, action: str, actor: Actor) -> Sequence[StoredFile]:
     """Discard the files and return them. Their cached page images are deleted when the transaction commits."""
     gone = services.discard(files.filter(discarded_at=None), action=action, actor=actor, at=timezone.now())
     for stored in gone:
-        transaction.on_commit(partial(_forget_pictures, stored), robust=True)
+        transaction.on_commit(partial(_delete_cached_images, stored), robust=True)
     return gone
 
 
@@ -123,7 +123,7 @@ def erase(case: DisclosureRequest, *, action: str, actor: Actor) -> list[str]:
     return [f"{label}　{kinds.count(code)}件" for code, label in _LABELS.items() if code in kinds]
 
 
-def _place(stored: StoredFile, number: int | str) -> str:
+def _image_path(stored: StoredFile, number: int | str) -> str:
     """Return the storage path of a page's cached image.
 
     It uses the encrypted file's digest, so that after a restore no other upload can be matched with these images.
@@ -131,11 +131,11 @@ def _place(stored: StoredFile, number: int | str) -> str:
     return f"pages/{stored.digest}/{number}"
 
 
-def _forget_pictures(stored: StoredFile) -> None:
+def _delete_cached_images(stored: StoredFile) -> None:
     with suppress(FileNotFoundError):
-        for name in store().listdir(_place(stored, ""))[1]:
-            store().delete(_place(stored, name))
-        store().delete(_place(stored, "").rstrip("/"))
+        for name in store().listdir(_image_path(stored, ""))[1]:
+            store().delete(_image_path(stored, name))
+        store().delete(_image_path(stored, "").rstrip("/"))
 
 
 def _turned(png: bytes, turn: int) -> bytes:

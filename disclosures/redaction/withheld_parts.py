@@ -14,7 +14,7 @@ from disclosures.cases import prefetches
 from disclosures.decisions.outcomes import SHOWING
 from disclosures.kinds import RequestKind
 from disclosures.models import Appeal, Document, Ground, OutcomeKind
-from disclosures.redaction.marks import keyed
+from disclosures.redaction.marks import keyed_digest
 
 NOT_DISCLOSED = "この文書は開示しないため、写しは作成できません。"
 _NO_NEW_DECISION = "裁決に基づく決定と、その開示しない部分を入力すると、新しい版の写しを作成できます。"
@@ -34,7 +34,7 @@ class WithheldPart(NamedTuple):
     row: int | None = None
 
 
-class Basis(NamedTuple):
+class RedactionBasis(NamedTuple):
     """The withheld parts on which a document's redaction is based.
 
     `appeal` is the appeal whose ruling last changed the decision. `obstacle` is a message if no copy can be made.
@@ -47,22 +47,24 @@ class Basis(NamedTuple):
 
 def part_key(document: Document, text: str, ground: Ground | None) -> int:
     """Return the digest of a withheld part's document, wording and ground, by which marks refer to the part."""
-    return keyed(document.case.key, "part", document.pk, text, ground and ground.pk)
+    return keyed_digest(document.case.key, "part", document.pk, text, ground and ground.pk)
 
 
-def basis_of(document: Document) -> Basis:
+def basis_of(document: Document) -> RedactionBasis:
     """Return the document's withheld parts under the decision in force or, before a decision, as entered so far."""
     if document.case.kind != RequestKind.DISCLOSURE:
-        return Basis([], obstacle=NOT_DISCLOSED)
+        return RedactionBasis([], obstacle=NOT_DISCLOSED)
     appeal = _last_ruling(document)
     if appeal is None:
         is_shown = document.outcome is None or document.outcome.kind in SHOWING
-        return Basis(typed_parts(document), obstacle="" if is_shown else NOT_DISCLOSED)
+        return RedactionBasis(first_decision_parts(document), obstacle="" if is_shown else NOT_DISCLOSED)
     # a draft decision's letter cites the pages of its marks
     kind = appeal.new_kind or current_decision.new_kind_of(appeal)
     if not kind or (kind == OutcomeKind.PARTIAL and not appeal.new_kind):  # a letter alone defines no withheld parts
-        return Basis(_of(document, current_decision.parts_before(appeal)), appeal, _NO_NEW_DECISION)
-    return Basis(_of(document, current_decision.parts_after(appeal)), appeal, "" if kind in SHOWING else NOT_DISCLOSED)
+        return RedactionBasis(_of(document, current_decision.parts_before(appeal)), appeal, _NO_NEW_DECISION)
+    return RedactionBasis(
+        _of(document, current_decision.parts_after(appeal)), appeal, "" if kind in SHOWING else NOT_DISCLOSED
+    )
 
 
 def same_parts(document: Document, others: Iterable[Document]) -> dict[int, int]:
@@ -71,7 +73,7 @@ def same_parts(document: Document, others: Iterable[Document]) -> dict[int, int]
     return {part_key(other, one.text, one.ground): one.key for other in others for one in parts}
 
 
-def typed_parts(document: Document) -> list[WithheldPart]:
+def first_decision_parts(document: Document) -> list[WithheldPart]:
     """Return the document's withheld parts as entered for the first decision, ignoring rulings."""
     found = []
     for number, row in enumerate(prefetches.of(document, "withholdings"), 1):
@@ -106,6 +108,6 @@ def _last_ruling(document: Document) -> Appeal | None:
     """
     if document.outcome_id is None:
         return None
-    rows = [one for one in prefetches.standing(document.case, "appeals") if one.outcome_id == document.outcome_id]
+    rows = [one for one in prefetches.active_rows(document.case, "appeals") if one.outcome_id == document.outcome_id]
     rulings = [one for one in rows if overturns(one) and document in current_decision.documents_of(one)]
     return max(rulings, key=lambda one: (one.ruled_on, one.pk), default=None)

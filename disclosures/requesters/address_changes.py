@@ -9,7 +9,7 @@ from disclosures.requesters.services.people import person_of
 _PARTS = {"name": "to_name", "postcode": "to_postcode", "address": "to_address"}
 
 
-def present_addressee(letter: Letter, words: Words) -> Words:
+def changed_addressee(letter: Letter, words: Words) -> Words:
     """Return the current name and address for a sent letter if they have changed since drafting; otherwise {}."""
     if not letter.sent_on or not drafting.has_address(letter):
         return {}

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 from django.db.models import Count, Exists, OuterRef, Q
 from django.db.models.functions import Coalesce
 
-from disclosures.deadlines.notice_dates import day_once_left
+from disclosures.deadlines.notice_dates import date_if_sent_expression
 from disclosures.deadlines.terms import Correction
 from disclosures.kinds import RequestKind
 from disclosures.models import (
@@ -70,7 +70,7 @@ def requests_by_year() -> dict[int, int]:
 def _cases(years: Collection[int]) -> dict[int, list[Case]]:
     """The requests of each year in the order of their receipt, with their first decisions and no further one."""
     decided = _of_each(Outcome.objects.filter(earlier=None), years, Decided, "kind", "decided_on")
-    asked = day_once_left("asked_on")
+    asked = date_if_sent_expression("asked_on")
     corrections = _of_each(RequestCorrection.objects.all(), years, Correction, asked, "corrected_on")
     policy = TermPolicy.objects.as_of(OuterRef("received_on")).filter(kind=OuterRef("kind"), counts_first_day=True)
     rows = DisclosureRequest.objects.filter(fiscal_year__in=years).order_by("received_on", "serial")
@@ -78,8 +78,8 @@ def _cases(years: Collection[int]) -> dict[int, list[Case]]:
     rows = rows.annotate(is_open=Q(status=RequestStatus.OPEN) & ~Exists(revised))
     found = defaultdict(list)
     for year, pk, is_open, extended_on, mass_notified_on, *facts in rows.values_list(
-        "fiscal_year", "pk", "is_open", day_once_left("extended_on", earlier_extensions=[]),
-        day_once_left("mass_notified_on"),
+        "fiscal_year", "pk", "is_open", date_if_sent_expression("extended_on", earlier_extensions=[]),
+        date_if_sent_expression("mass_notified_on"),
         "kind", "requester", "is_resident", "received_on", Exists(policy),
     ):  # fmt: skip
         is_extended = bool(extended_on or mass_notified_on)

@@ -60,11 +60,11 @@ def request_figures(request: HttpRequest) -> HttpResponse:
         shown = tables(now, found.get(year - 1))
         details = breakdowns(year)
         rulings = results_after_appeal(year) if year in appealed else []
-        if list_exports.asked(request) and not year_error:
+        if list_exports.requested_format(request) and not year_error:
             day = min(timezone.localdate(), fiscal_year.last_day(year))
             rows = [*_exported(shown), *_exported_breakdowns(details), *_exported_rulings(rulings)]
             export = list_exports.of("開示等請求の状況", COLUMNS, rows, day)
-            return list_exports.answer(request, export, DisclosureRequest.objects.in_fiscal_year(year))
+            return list_exports.export_response(request, export, DisclosureRequest.objects.in_fiscal_year(year))
         context |= {"figures": now, "tables": shown, "compares": year - 1 in found, "checks": checks(now)}
         context |= {"breakdowns": details, "year_error": year_error, "rulings": rulings}
         context |= {"lead": lead(now), "remark": remark(now), "of_what": rate_words(year)}

@@ -12,11 +12,11 @@ from nerima_core.dispatches.case_page import OtherAction
 from nerima_core.organization.features import is_on
 
 
-def _may_report(page: Mapping[str, Any]) -> bool:
+def _may_report_to_council(page: Mapping[str, Any]) -> bool:
     return is_on(StatementKind.COUNCIL_REPORT) and page["incident"].status != IncidentStatus.CANCELLED
 
 
-BENDS = (
+OTHER_ACTIONS = (
     OtherAction("send_new_facts", "見つかった、人数や原因が分かったなど、新しい事実がある", "新しい事実を報告"),
     OtherAction("edit_incident", "見つかった、漏えいしていないと分かった", "漏えいの有無の編集", query="#id_leakage"),
     OtherAction(
@@ -40,7 +40,8 @@ BENDS = (
     OtherAction("decide_publication", "本人の安全や捜査のため、今は公表できない", "公表の保留",
          lambda page: page["incident"].published_on.is_blank, f"?publication={HELD}"),
     OtherAction(
-        "draft_statement", "審議会に報告する", "審議会への報告", _may_report, f"?kind={StatementKind.COUNCIL_REPORT}"
+        "draft_statement", "審議会に報告する", "審議会への報告", _may_report_to_council,
+        f"?kind={StatementKind.COUNCIL_REPORT}"
     ),
     OtherAction("draft_statement", "続報や追加の通知を出す、他の事故と併せて発表する", "書類を作成"),
     OtherAction("open_spread", "他の課でも起きていないか確認する", "横展開の照会"),

@@ -10,7 +10,7 @@ from django.urls import reverse
 from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_GET, require_POST
 
-from incidents.case_page.other_actions import BENDS
+from incidents.case_page.other_actions import OTHER_ACTIONS
 from incidents.cases.active_rows import rows_of
 from incidents.cases.related_steps import related_links, with_related
 from incidents.cases.repeats import repeats
@@ -28,8 +28,8 @@ from incidents.statements.sheets import code_of
 from incidents.statements.view_helpers import DraftEditor
 from incidents.statements.views import CompleteStatementView
 from nerima_core.common.request_cache import remember, with_request_cache
-from nerima_core.dispatches.case_page import CHANGE, Desk
-from nerima_core.dispatches.forms import ISSUING, LEFT
+from nerima_core.dispatches.case_page import CHANGE, CasePage
+from nerima_core.dispatches.forms import ALREADY_SENT, ISSUING
 from nerima_core.dispatches.models import Approval
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services.approvals import ApprovalState, present_stage
@@ -41,7 +41,7 @@ from nerima_core.web.service_views import FormStep
 from nerima_core.web.sheets import sheet_html
 from nerima_core.web.steps import Button, PendingEvent, Step, StepLink, current_step
 
-_HELD = "決裁待ちの書類があります。先に進めると、決裁の取り直しになることがあります。"
+_APPROVAL_PENDING_NOTE = "決裁待ちの書類があります。先に進めると、決裁の取り直しになることがあります。"
 # Routes whose form is embedded in the page, routes that take one click, and routes that change a document's facts.
 _IN_PLACE = (
     "edit_incident", "decide_publication", "publish_incident", "record_sending", "close_incident", "reopen_incident",
@@ -51,28 +51,28 @@ _ONE_CLICK = ("decide_publication", "reopen_incident")
 _CHANGING = ("draft_statement", "complete_statement", "confirm_account", "decide_publication", "publish_incident")
 _ISSUE = "issue"  # query parameter: show the issue form although approval is pending
 # a cached notice to the persons (本人通知) would outlast its disposal (廃棄)
-_unkept = cache_control(private=True, no_store=True)
+_no_store = cache_control(private=True, no_store=True)
 
 
 @require_GET
-@_unkept
+@_no_store
 @with_request_cache
 def view_incident(request: SignedInRequest, pk: int) -> HttpResponse:
     """Show an incident's steps, or the tab that `?tab=` names. `?paper=` opens that document with its next step."""
-    return IncidentDesk(request, pk).respond()
+    return IncidentCasePage(request, pk).respond()
 
 
 @require_POST
-@_unkept
+@_no_store
 def advance_incident(request: SignedInRequest, pk: int) -> HttpResponse:
     """Handle the form on an incident's page.
 
     `?step=` names the step that was shown, which checks its own permission.
     """
-    return IncidentDesk(request, pk).respond()
+    return IncidentCasePage(request, pk).respond()
 
 
-class IncidentDesk(Desk[Statement]):
+class IncidentCasePage(CasePage[Statement]):
     advance_route, template_name = "advance_incident", "incidents/incident.html"
     kind, parameter = STATEMENTS, "paper"
 
@@ -96,9 +96,9 @@ class IncidentDesk(Desk[Statement]):
             remember(stored_statement, draft, draft.pk)
 
     def get_steps(self) -> list[Step]:
-        return [self._with_left_link(self._with_approval_wait(step)) for step in self._led_steps()]
+        return [self._with_already_reported_link(self._with_approval_wait(step)) for step in self._prioritized_steps()]
 
-    def _with_left_link(self, step: Step) -> Step:
+    def _with_already_reported_link(self, step: Step) -> Step:
         """Add an "already reported" link to an open step that drafts a report to the Commission.
 
         The link records a report that was made on the Commission's website, without writing its text first.
@@ -115,7 +115,7 @@ class IncidentDesk(Desk[Statement]):
             return step
         if kind not in LEAK_REPORTS:
             return step
-        url = reverse("draft_statement", args=[self.case.pk], query={ISSUING: LEFT, "kind": kind, "law": law})
+        url = reverse("draft_statement", args=[self.case.pk], query={ISSUING: ALREADY_SENT, "kind": kind, "law": law})
         label = "既に報告した" if kind == StatementKind.PROMPT else "既に提出した"
         note = step.note
         if self.case.has_report_contact:  # warn the office against reporting twice
@@ -134,7 +134,7 @@ class IncidentDesk(Desk[Statement]):
             events.append(StepLink("実施機関で決裁された", url))
         return replace(step, wait=PendingEvent(f"{step.title}の決裁を待っています", events=events))
 
-    def _only_waits(self, step: Step | None) -> bool:
+    def _only_awaits_approval(self, step: Step | None) -> bool:
         """Return whether the requested document is awaiting approval and the user did not ask to edit or issue it."""
         paper = self.asked
         if paper is None or self.request.method == "POST" or self.query.keys() & {CHANGE, _ISSUE}:
@@ -143,16 +143,16 @@ class IncidentDesk(Desk[Statement]):
             return False
         return paper.stage == Approval.REQUESTED and present_stage(paper.stage, paper.dispatch_key) == paper.stage
 
-    def _led_steps(self) -> list[Step]:
+    def _prioritized_steps(self) -> list[Step]:
         steps = self.progress.steps() if self.progress else []
         led = self.with_paper(steps) if steps else None
         waits = any(row.stage == Approval.REQUESTED for row in self.papers)
         if led is None:
-            return list(_held(steps)) if waits else steps
-        if self._only_waits(current_step(led)):
-            return [step if step.optional else replace(step, button=None) for step in _held(led)]
+            return list(_deferred_during_approval(steps)) if waits else steps
+        if self._only_awaits_approval(current_step(led)):
+            return [step if step.optional else replace(step, button=None) for step in _deferred_during_approval(led)]
         warned = current_step(led) if waits and self.asked and self.asked.stage not in UNDER_WAY else None
-        return [replace(one, note=one.note + _HELD) if one is warned else one for one in led]
+        return [replace(one, note=one.note + _APPROVAL_PENDING_NOTE) if one is warned else one for one in led]
 
     def key_of(self, button: Button) -> str:
         """Return the key that identifies the button's step, including the incident's lock version.
@@ -201,7 +201,7 @@ class IncidentDesk(Desk[Statement]):
         if not shown:
             row = self.asked or row or next((one for one in self.papers if one.stage == Approval.REQUESTED), None)
         context = self.context | {
-            "bends": list(self.bends(BENDS, self.context)),
+            "bends": list(self.bends(OTHER_ACTIONS, self.context)),
             "is_closing": step and step.url_name == "close_incident",
             "is_judging": step and step.url_name == "answer_duties",
             "statement": row,
@@ -241,7 +241,7 @@ def _sheet(row: Statement) -> str:
     return STATEMENTS.page(row, {}) if row.status == PaperStatus.DRAFT else sheet_html(code_of(row), row)
 
 
-def _held(steps: list[Step]) -> Iterator[Step]:
+def _deferred_during_approval(steps: list[Step]) -> Iterator[Step]:
     """Yield the steps, marking as optional those that would close the incident or change a document's facts.
 
     This keeps the page from leading to them while a document awaits approval.
@@ -249,7 +249,7 @@ def _held(steps: list[Step]) -> Iterator[Step]:
     for step in steps:
         route = Route.of(step.button.url).name if step.button and step.is_open else ""
         if route in _CHANGING:
-            yield replace(step, optional=True, note=step.note + _HELD)
+            yield replace(step, optional=True, note=step.note + _APPROVAL_PENDING_NOTE)
         elif route == "close_incident":
             yield replace(step, optional=True, note="決裁待ちの書類を発出してから終了します。")
         else:

@@ -9,7 +9,7 @@ from incidents.models import ActorKind, Incident
 from registry.activities.impact import Subject
 from registry.records.models import OutsourcingVersion, Partner
 from registry.records.partners.names import partner_key
-from registry.records.partners.periods import CompanyPeriod, company_periods, period_on, period_with, periods_of
+from registry.records.partners.periods import CompanyPeriod, company_periods, period_containing, period_on, periods_of
 from registry.records.register.current_names import names_of
 
 
@@ -19,7 +19,7 @@ def period_of_incident(incident: Incident, periods: Sequence[CompanyPeriod]) -> 
     If no company was chosen, the period is found by the incident's partner and then by its date.
     """
     if incident.contract_version_id:
-        return period_with(periods, incident.contract_version_id)
+        return period_containing(periods, incident.contract_version_id)
     named = [period for period in periods if _names_partner(period, incident.partner)]
     return period_on(named or periods, incident.occurred_on.start or incident.filed_on or timezone.localdate())
 
@@ -42,7 +42,7 @@ def contract_of(incident: Incident) -> OutsourcingVersion | None:
     return (day and versions.as_of(day).first()) or versions.order_by("valid_from", "pk").last()
 
 
-def lacks_subcontractor(incident: Incident) -> bool:
+def has_unlisted_subcontractor(incident: Incident) -> bool:
     """Return whether the incident happened at a subcontractor that none of its company's outsourcing records lists."""
     if incident.actor != ActorKind.SUBCONTRACTOR or incident.outsourcing_id is None:
         return False
@@ -83,7 +83,7 @@ def _concerns(incident: Incident, subject: object, periods: Sequence[CompanyPeri
     versions = period.versions if period else []
     match subject:
         case OutsourcingVersion():
-            return period is period_with(periods, subject.pk)
+            return period is period_containing(periods, subject.pk)
         case Partner() if incident.partner is None:
             return period is not None and any(
                 _names_partner(period, partner) for partner in (subject, *subject.predecessors.all())

@@ -9,7 +9,7 @@ from typing import NamedTuple
 from incidents.cases.totals import TOTAL_WORD, is_named_total, is_sum, is_total, resolve_totals
 from incidents.models import Certainty, Quantity
 from incidents.models.quantities import PERSONS, count_words
-from nerima_core.common.values import Read, counts, joined, without_note
+from nerima_core.common.values import Read, counts, join_unused, without_note
 
 # The usual units, the longest first. Any other word behind a figure is a unit too.
 UNITS = (
@@ -83,25 +83,25 @@ def read(text: str, unit: str = "") -> Read[list[Figure]]:
     captions = [line for line in texts if not re.search(r"\d", line) and not _UNKNOWN.search(counts.folded(line))]
     lines = [Read([], line) if line in captions and captions != texts else _read_line(line, unit) for line in texts]
     found, parts = resolve_totals([figure for line in lines for figure in line.value])
-    return Read(found, joined(*(line.unused for line in lines), parts))
+    return Read(found, join_unused(*(line.unused for line in lines), parts))
 
 
 def _read_line(line: str, unit: str) -> Read[list[Figure]]:
     """A band is its lower bound, or its upper one where it has no other. A part (うち…) is not added to its whole."""
-    count, before = counts.in_brackets(line)
+    count, before = counts.count_in_brackets(line)
     bare, note = without_note(count)
     if not re.match("うち|内", note):
         with suppress(ValueError):
             return Read(_figures(count, unit), before)
     band = counts.band_of(bare)
     if band is None or band.lowest == band.highest:
-        return Read(_figures(bare if note else line, unit), joined(before, note))
+        return Read(_figures(bare if note else line, unit), join_unused(before, note))
     if band.lowest:
         bound = f"{band.lowest}{band.unit}以上"
     else:
         bound = f"最大{band.highest}{band.unit}" if band.highest else f"{band.unit}数不明"
     unused = "" if band.highest is None else bare
-    return Read(_figures(bound, unit), joined(before, unused, note))
+    return Read(_figures(bound, unit), join_unused(before, unused, note))
 
 
 def unknown(unit: str = "件", of_what: str = "") -> Figure:

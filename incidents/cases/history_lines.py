@@ -9,13 +9,13 @@ from nerima_core.history.changes import HistoryEntry
 _POSITION = "順"
 
 
-def tidied(entries: Sequence[HistoryEntry]) -> Iterator[HistoryEntry]:
+def tidy_history(entries: Sequence[HistoryEntry]) -> Iterator[HistoryEntry]:
     """Yield the history entries for display, newest first, relabelled and without empty edits.
 
     One HTTP request often writes under several actions, so entries are cleaned up per request.
     """
     for request, group in groupby(entries, key=lambda entry: entry.after.request_id):
-        lines = [_worded(entry) for entry in group]
+        lines = [_for_display(entry) for entry in group]
         if request:
             lines = [line for line in lines if not _is_empty_edit(line)] or lines
             # A new draft is saved again at the end of its request, when the facts are copied in. List it as the oldest.
@@ -45,7 +45,7 @@ def _is_empty_edit(entry: HistoryEntry) -> bool:
     return is_bare and not (entry.changes or entry.typed_reason)
 
 
-def _worded(entry: HistoryEntry) -> HistoryEntry:
+def _for_display(entry: HistoryEntry) -> HistoryEntry:
     """Return the history entry adjusted for display, without duplicate subjects or incidental changes of position.
 
     The same action decides a publication and later corrects it, so a correction gets its own label.

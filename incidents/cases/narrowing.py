@@ -13,7 +13,7 @@ from django.http import QueryDict
 from django.utils import timezone
 
 from incidents import occurrence
-from incidents.cases.reopened_duties import to_judge
+from incidents.cases.reopened_duties import needing_duty_check
 from incidents.cases.sharing import LONGEST
 from incidents.duties.standing import duties_of_all, may_owe
 from incidents.models import ActorKind, CauseCode, IncidentDepartment, IncidentKind, IncidentStatus, Statement
@@ -94,7 +94,7 @@ def month_words(month: str) -> str:
     """「令和3年5月」; 「複数月・月不明」."""
     if month == UNKNOWN:
         return "複数月・月不明"
-    return occurrence.month_words(date.fromisoformat(f"{month}-01"))
+    return occurrence.format_month(date.fromisoformat(f"{month}-01"))
 
 
 def _told_the_commission(rows: QuerySet, text: str) -> QuerySet:
@@ -111,7 +111,7 @@ def _to_do(rows: QuerySet, text: str) -> QuerySet:
     """The cases that the first page of today counts."""
     if text == TO_FINISH:
         return rows.unfinished()
-    cases = list(may_owe(rows).filter(to_judge()))
+    cases = list(may_owe(rows).filter(needing_duty_check()))
     found = zip(cases, duties_of_all(cases, timezone.localdate()), strict=True)
     return rows.filter(pk__in=[case.pk for case, duties in found if duties.open_points])
 

@@ -20,7 +20,7 @@ from nerima_core.organization import rules
 from nerima_core.organization.models import User
 
 
-class Promise(NamedTuple):
+class Commitment(NamedTuple):
     """One outstanding commitment of an incident, for display.
 
     `url` leads to its form, or is empty if the user has none.
@@ -47,7 +47,7 @@ def unknown_items() -> QuerySet[StatementSection]:
     return StatementSection.objects.filter(is_open, statement__in=last, is_removed=False)
 
 
-def promises_of(incident: Incident, user: User, *, has_final: bool = True) -> Iterator[Promise]:
+def open_commitments_of(incident: Incident, user: User, *, has_final: bool = True) -> Iterator[Commitment]:
     """Yield the incident's outstanding commitments: measures, additions to a final report (確報), and publication.
 
     Pass `has_final=False` to save a query if the incident is known to have no final report.
@@ -55,7 +55,7 @@ def promises_of(incident: Incident, user: User, *, has_final: bool = True) -> It
     own = rules.permitted(Measure.objects.filter(pk=OuterRef("pk")), user, "report_measure")
     for row in incident.measures.promised().select_related("department").annotate(is_own=Exists(own)):
         owner, url = row.owner.name if row.owner else "", row.get_absolute_url() if row.is_own else ""
-        yield Promise(row.text, owner, row.due_on, "完了を報告", url)
+        yield Commitment(row.text, owner, row.due_on, "完了を報告", url)
     items: dict[str, list[tuple[str, date | None]]] = {}
     if has_final:
         unknown = unknown_items().filter(statement__incident=incident)
@@ -68,15 +68,15 @@ def promises_of(incident: Incident, user: User, *, has_final: bool = True) -> It
             button, action, query = "対応中に戻す", "reopen_incident", {}
         url = reverse(action, args=[incident.pk], query=query) if rules.may(user, action) else ""
         due_on = min(filter(None, days), default=None)
-        yield Promise(f"確報の追完（不明とした項目：{'、'.join(headings)}）", "", due_on, button, url)
+        yield Commitment(f"確報の追完（不明とした項目：{'、'.join(headings)}）", "", due_on, button, url)
     if (
         incident.publication in PUBLISHING
         and incident.published_on.is_blank
         and incident.status != IncidentStatus.CANCELLED
     ):
-        yield Promise(f"公表（「{incident.get_publication_display()}」に決定済み）", "", None, "", "")
+        yield Commitment(f"公表（「{incident.get_publication_display()}」に決定済み）", "", None, "", "")
     if is_undecided(incident) and (policy := policy_on(today := timezone.localdate())):
         duties = duties_of(incident, today)
         if not duties.open_points and (told := suggestion(incident, policy, duties)) and told.way:
             url = reverse("decide_publication", args=[incident.pk]) if rules.may(user, "decide_publication") else ""
-            yield Promise(f"公表（基準では「{told.way.label}」。公表方法が未決定です）", "", None, "決定", url)
+            yield Commitment(f"公表（基準では「{told.way.label}」。公表方法が未決定です）", "", None, "決定", url)

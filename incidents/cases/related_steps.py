@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterator
 from django.db.models import Exists, OuterRef, QuerySet
 from django.urls import reverse
 
-from incidents.cases.contractors import contract_of, lacks_subcontractor
+from incidents.cases.contractors import contract_of, has_unlisted_subcontractor
 from incidents.cases.council_reports import report_due_on
 from incidents.cases.organs import organs_of, related_incidents
 from incidents.cases.source_cases import ORIGINS, earlier_day, first_day, with_origin_days
@@ -62,7 +62,7 @@ def subcontractor_steps(incident: Incident, may: Collection[str]) -> Iterator[St
     """Yield an optional step to check the ward's consent if the incident's subcontractor is not in the contract's
     records.
     """
-    if "close_incident" in may and lacks_subcontractor(incident) and (sheet := contract_of(incident)):
+    if "close_incident" in may and has_unlisted_subcontractor(incident) and (sheet := contract_of(incident)):
         note = (
             f"外部委託記録票に、{incident.actor_words}の記載が見つかりません。"
             "再委託を承諾していたかを所管課に確認し、記録票の変更または再発防止策の登録をしてください。"

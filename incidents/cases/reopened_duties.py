@@ -11,7 +11,7 @@ from django.db.models import Model, Q, QuerySet
 
 from incidents.duties.standing import duties_of_all, may_owe
 from incidents.follow_up_notices.sent_notices import logs_of
-from incidents.follow_up_notices.updates import updates_of, watched
+from incidents.follow_up_notices.updates import possibly_needing_updates, updates_of
 from incidents.models import (
     AccountVersion,
     DutyAnswer,
@@ -30,7 +30,7 @@ from incidents.models import (
     YearlyTable,
 )
 from incidents.public_explanation.facts import COURSE, MEASURES
-from incidents.public_explanation.status import standings_of
+from incidents.public_explanation.status import explanation_statuses
 from incidents.publication import yearly
 from incidents.publication.sheets import as_it_stands
 from nerima_core.common import fiscal_year, municipality
@@ -41,7 +41,7 @@ _UNDER_WAY = Q(status__in=[IncidentStatus.REPORTED, IncidentStatus.OPEN])
 _CASES_AT_ONCE = 200
 
 
-def to_judge() -> Q:
+def needing_duty_check() -> Q:
     """Return a filter for the incidents whose duties must be evaluated.
 
     It skips only closed or cancelled incidents that had no duty at the nightly check and have not changed since.
@@ -49,7 +49,7 @@ def to_judge() -> Q:
     return _UNDER_WAY | ENDED_INCIDENTS.doubtful()
 
 
-def outdated(tables: QuerySet[YearlyTable]) -> list[YearlyTable]:
+def outdated_yearly_tables(tables: QuerySet[YearlyTable]) -> list[YearlyTable]:
     """Return the published yearly tables whose rows would now read differently, or whose incidents'
     facts have changed.
     """
@@ -61,7 +61,7 @@ def outdated(tables: QuerySet[YearlyTable]) -> list[YearlyTable]:
 
 
 def _has_changed_facts(table: YearlyTable) -> bool:
-    standings = standings_of(list(yearly.worded(table.fiscal_year).select_related("kind")))
+    standings = explanation_statuses(list(yearly.worded(table.fiscal_year).select_related("kind")))
     changed = {change.label for standing in standings.values() for change in standing.changes}
     return bool(changed - {COURSE, MEASURES})
 
@@ -69,9 +69,9 @@ def _has_changed_facts(table: YearlyTable) -> bool:
 def _owing_incidents(day: date) -> Iterator[Incident]:
     municipality.current()  # query the settings, so that the recheck notices when they change
     ended = Incident.objects.exclude(_UNDER_WAY)
-    for cases in batched(may_owe(ended) | watched(ended), _CASES_AT_ONCE):
+    for cases in batched(may_owe(ended) | possibly_needing_updates(ended), _CASES_AT_ONCE):
         logs = logs_of(tuple(case.pk for case in cases))
-        standings = standings_of(cases)
+        standings = explanation_statuses(cases)
         for case, duties in zip(cases, duties_of_all(cases, day), strict=True):
             updates = updates_of(case, duties, logs[case.pk], standings[case.pk])
             if duties.open_points or any(update.is_task for update in updates):
@@ -80,7 +80,7 @@ def _owing_incidents(day: date) -> Iterator[Incident]:
 
 def _outdated_tables(day: date) -> list[YearlyTable]:
     municipality.current()  # query the settings, because the table prints terms from them
-    return outdated(YearlyTable.objects.all())
+    return outdated_yearly_tables(YearlyTable.objects.all())
 
 
 def _of_papers(keys: QuerySet) -> Q:

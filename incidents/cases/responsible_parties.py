@@ -29,12 +29,12 @@ _PARTNERS: dict[str, list[str]] = {
 }
 
 
-def named(words: str) -> ActorKind | None:
+def actor_kind_named(words: str) -> ActorKind | None:
     """Return the kind of responsible party that the text names, ignoring character width, or None if it is unknown."""
     return _BY_KEY.get(name_key(words))
 
 
-def possible_makers(actor: str, *, names_contractor: bool = False) -> list[str]:
+def possible_notifiers(actor: str, *, names_contractor: bool = False) -> list[str]:
     """Return the kinds of party that may have contacted someone about an incident that originated with `actor`
     (発生元).
 

@@ -11,9 +11,9 @@ from incidents.duties.standing import Duties
 from incidents.follow_up_notices.updates import Update, updates_of
 from incidents.models import Incident, IncidentStatus, PublicationPolicy, Statement, StatementKind
 from incidents.public_explanation.status import ExplanationStatus, explanation_status
-from incidents.public_explanation.steps import account_button
+from incidents.public_explanation.steps import explanation_button
 from incidents.public_explanation.versions import OUTWARD_KINDS
-from nerima_core.common.breach_rules import OUTSIDE_68
+from nerima_core.common.breach_rules import ARTICLE_68_EXEMPTIONS
 from nerima_core.common.municipality import localize
 from nerima_core.common.regime import Body
 from nerima_core.common.wareki import format_date, month_day
@@ -81,7 +81,7 @@ class StepParts:
         """
         if button is None or self._standing.is_ready(kind) or "confirm_account" not in self.may:
             return button
-        return account_button(self.incident, self._standing, kind)
+        return explanation_button(self.incident, self._standing, kind)
 
     @property
     def _is_closed(self) -> bool:
@@ -97,12 +97,12 @@ class StepParts:
     def _waiver_links(self) -> list[StepLink]:
         return self._links("相違の確認・行わない場合", "waive_update")
 
-    def _with_own_rules(self, step: Step) -> Step:
+    def _with_assembly_note(self, step: Step) -> Step:
         """Add a note to the step that the assembly's own ordinance may require it, if the incident is the assembly's.
 
         The national Act does not cover the assembly.
         """
-        hint = OUTSIDE_68[Body.ASSEMBLY]
+        hint = ARTICLE_68_EXEMPTIONS[Body.ASSEMBLY]
         if hint not in self.duties.scope.outside_68 or self.duties.is_before_the_law:
             return step
         return replace(step, note="。".join(filter(None, [step.note.removesuffix("。"), hint])))
@@ -113,7 +113,7 @@ class StepParts:
         It is marked as not needed once the reporting duty is ruled out or the incident is closed.
         """
         if self._is_closed or self.duties.is_before_the_law or (self.duties.questions and not self.duties.unsettled):
-            return self._with_own_rules(Step(title, unneeded=True))
+            return self._with_assembly_note(Step(title, unneeded=True))
         return Step(title, note="報告義務に該当する場合に行います。", due=due)
 
     def _papers(self, status: str, kinds: Collection[str], law: str) -> list[Statement]:
@@ -159,7 +159,7 @@ class StepParts:
             note += "確報は、全ての号を判定した後に発出できます。"
             return Step(title, note=note)
         if kind in OUTWARD_KINDS and not self._standing.is_ready(kind):
-            button = account_button(self.incident, self._standing, kind)
+            button = explanation_button(self.incident, self._standing, kind)
             return Step(title, note=f"{note}先に、対外説明を確定します。", button=button)
         if drafts := self._papers(PaperStatus.DRAFT, [kind], law):
             url = reverse("complete_statement", args=[self.incident.pk, drafts[-1].pk])

@@ -21,7 +21,7 @@ from incidents.models import (
     Publication,
     StatementKind,
 )
-from incidents.public_explanation.steps import account_step
+from incidents.public_explanation.steps import explanation_step
 from incidents.publication.release_steps import PublicationSteps
 from incidents.simple_cases.conditions import is_plain, looks_plain
 from incidents.timeline.steps import new_fact_steps
@@ -38,10 +38,10 @@ class IncidentProgress(ReportSteps, NoticeSteps, PublicationSteps):
         A cancelled incident shows only the reports already sent and the steps that retract what was announced.
         """
         if self.duties.is_cancelled:
-            sent = [step for kind in LEAK_REPORTS for step in self._sent_unasked(kind)]
+            sent = [step for kind in LEAK_REPORTS for step in self._sent_without_duty(kind)]
             return [*sent, *self._follow_ups(), *self._updates(Audience.PERSONS, Audience.PRESS)]
         if self._awaits_the_office:
-            return self._while_plain()
+            return self._steps_awaiting_office()
         if "accept_incident" in self.may and is_plain(self.incident, self.duties):
             return self._plain_or_ordinary()
         closing = self._closing()
@@ -56,10 +56,10 @@ class IncidentProgress(ReportSteps, NoticeSteps, PublicationSteps):
             further_reports = [replace(step, optional=True) for step in further_reports]
         return [
             self._acceptance(),
-            *self._of_the_department(),
+            *self._department_steps(),
             *new_facts,
             *earlier_day_steps(self.incident, self.may),
-            self._with_own_rules(self._judgement()),
+            self._with_assembly_note(self._judgement()),
             *other_organ_steps(self.incident, self.duties, self.may),
             *self._severity(),
             *self._reports(StatementKind.PROMPT),
@@ -85,10 +85,10 @@ class IncidentProgress(ReportSteps, NoticeSteps, PublicationSteps):
         is_reported = self.incident.status == IncidentStatus.REPORTED
         return is_reported and "accept_incident" not in self.may and looks_plain(self.incident, self.duties)
 
-    def _while_plain(self) -> list[Step]:
+    def _steps_awaiting_office(self) -> list[Step]:
         wait = PendingEvent(localize("情報公開課の確認を待っています"))
         note = "報告の内容では、個人情報保護委員会への報告は不要です。"
-        additions = [replace(step, title=f"{step.title}（任意）", optional=True) for step in self._of_the_department()]
+        additions = [replace(step, title=f"{step.title}（任意）", optional=True) for step in self._department_steps()]
         return [Step("受付", note=note, wait=wait), *additions]
 
     def _plain_or_ordinary(self) -> list[Step]:
@@ -119,12 +119,12 @@ class IncidentProgress(ReportSteps, NoticeSteps, PublicationSteps):
         return Step("受付", note=note, button=button)
 
     @property
-    def _short_way(self) -> list[StepLink]:
+    def _quick_close_links(self) -> list[StepLink]:
         if "cancel_incident" not in self.may or not looks_plain(self.incident, self.duties):
             return []
         return [StepLink("1画面で確認して終了", self._url("settle_incident"))]
 
-    def _of_the_department(self) -> Iterator[Step]:
+    def _department_steps(self) -> Iterator[Step]:
         """Yield the reporting department's steps: entering the timeline and the preventive measures."""
         if "edit_timeline" not in self.may or "cancel_incident" in self.may:
             return
@@ -151,7 +151,7 @@ class IncidentProgress(ReportSteps, NoticeSteps, PublicationSteps):
             return Step(title, unneeded=self._is_closed, note=duties.knowing.words, button=button)
         links = self._links("発覚日を入力", "edit_incident") if duties.lacks_the_day else []
         if not duties.unsettled and not needs_review(duties):
-            return Step(title, done=True, note=_applying(duties.found), links=[*details, *links])
+            return Step(title, done=True, note=_criteria_note(duties.found), links=[*details, *links])
         # A report or notice that is already required does not wait for the remaining criteria (号) to be judged.
         is_urgent = duties.notice.is_open or any(one.kind == StatementKind.PROMPT for one in duties.running)
         step = Step(title, optional=is_urgent or self._is_closed, links=links, button=self._judge("報告義務を判定"))
@@ -161,7 +161,7 @@ class IncidentProgress(ReportSteps, NoticeSteps, PublicationSteps):
             optional = step.optional or self._cannot_wait
             return replace(step, wait=wait, button=self._judge("調査の結果が分かった"), optional=optional)
         if self.incident.status == IncidentStatus.OPEN:
-            step = replace(step, links=[*links, *self._short_way])
+            step = replace(step, links=[*links, *self._quick_close_links])
         return replace(step, note="報告された内容から判定します。" if step.button else self._waiting)
 
     def _judge(self, label: str) -> Button | None:
@@ -191,7 +191,7 @@ class IncidentProgress(ReportSteps, NoticeSteps, PublicationSteps):
         must_review = "confirm_account" in self.may and any(update.audience == REVIEW for update in self._owed_updates)
         is_withheld = self.incident.publication == Publication.WITHHELD and not self._standing.version
         if must_review or ("confirm_account" in self.may and not (is_withheld and self._is_closed)):
-            yield account_step(self.incident, self._standing, must_review=must_review)
+            yield explanation_step(self.incident, self._standing, must_review=must_review)
 
     def _updates(self, *audiences: Audience) -> Iterator[Step]:
         """Yield a step for each of these audiences that has not been informed of a change in the facts."""
@@ -254,7 +254,7 @@ class IncidentProgress(ReportSteps, NoticeSteps, PublicationSteps):
         return Step(title, note="" if button else self._waiting, button=button)
 
 
-def _applying(heads: Sequence[ReportCriterion]) -> str:
+def _criteria_note(heads: Sequence[ReportCriterion]) -> str:
     if not heads:
         return "いずれの号にも非該当"
     return f"{'、'.join(f'{head.article}（{head.words}）' for head in heads)}に該当"

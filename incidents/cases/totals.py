@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from incidents.models import Certainty
 from incidents.models.quantities import PERSONS, in_words
-from nerima_core.common.values import Read, joined
+from nerima_core.common.values import Read, join_unused
 
 if TYPE_CHECKING:
     from incidents.cases.figures import Figure
@@ -45,7 +45,7 @@ def resolve_totals(figures: Sequence[Figure]) -> Read[list[Figure]]:
         _mark_total_parts(found, unit)
     unused = [figure for figure in found if figure.is_breakdown and figure.unit != PERSONS]
     kept = [_without_label(figure) for figure in found if figure not in unused]
-    return Read(kept, joined(*map(in_words, unused)))
+    return Read(kept, join_unused(*map(in_words, unused)))
 
 
 def _without_label(figure: Figure) -> Figure:

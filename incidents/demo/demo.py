@@ -14,7 +14,7 @@ from incidents.models import (
     IncidentKind,
     LeakPolicy,
 )
-from incidents.upgrading import add_attacks
+from incidents.upgrading import add_cyberattack_choices
 from nerima_core.common import fiscal_year
 from nerima_core.common.fields import to_partial_date
 from nerima_core.history.write_context import SYSTEM
@@ -40,7 +40,7 @@ def load_incidents(ward: DemoWard) -> None:
         name: write(CauseCode(name=name, position=place, source_note=f"{data['cause_note']}（{note}）"[:300]))
         for place, name in enumerate(data["cause_codes"])
     }
-    add_attacks("load_demo")
+    add_cyberattack_choices("load_demo")
     for item in data["leak_policies"]:
         write(LeakPolicy(**item | {"valid_from": date.fromisoformat(item["valid_from"])}))
     departments = {department.name: department for department in ward.departments.values()}

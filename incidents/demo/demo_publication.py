@@ -6,7 +6,7 @@ from django.utils import timezone
 
 from incidents.models import Incident, PublicationPolicy, YearlyTable
 from incidents.public_explanation.facts import sources_of
-from incidents.public_explanation.services import Wording, version_from
+from incidents.public_explanation.services import ExplanationInput, version_from
 from incidents.public_explanation.status import ExplanationStatus
 from incidents.public_explanation.text_suggestions import opening_texts
 from incidents.publication.publishing import is_published
@@ -41,7 +41,7 @@ def load_accounts() -> None:
         list(Incident.objects.filter(accounts=None, has_private_note=False).select_related("kind"))
     ).values():
         parts, labels = opening_texts(source, None)
-        version = version_from(Wording(parts, labels), source, ExplanationStatus())
+        version = version_from(ExplanationInput(parts, labels), source, ExplanationStatus())
         version.number = 1
         version.confirmed_on = source.incident.published_on.end or timezone.localdate()
         version.is_on_page = is_published(source.incident)

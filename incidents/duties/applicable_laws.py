@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from incidents.duties.responsible_organs import Holder, holders_of
 from incidents.models import Incident, IncidentStatus
-from nerima_core.common.breach_rules import LAWS_OF, OUTSIDE_68, Law
+from nerima_core.common.breach_rules import ARTICLE_68_EXEMPTIONS, LAWS_OF, Law
 from nerima_core.common.regime import Body
 
 
@@ -36,7 +36,7 @@ def scope_of(incident: Incident, holders: Iterable[Holder], *, is_answered: bool
     owed = {law for body in bodies for law in LAWS_OF[body]}
     if is_closed and incident.closed_under:
         owed = {Law(code) for code in incident.closed_under.split(",")}
-    outside = "" if Law.ACT in owed else "".join(OUTSIDE_68.get(body, "") for body in bodies)
+    outside = "" if Law.ACT in owed else "".join(ARTICLE_68_EXEMPTIONS.get(body, "") for body in bodies)
     return Scope(tuple(law for law in Law if law in owed), outside)
 
 

@@ -9,7 +9,7 @@ from incidents.duties.applicable_laws import Scope, read_scope
 from incidents.duties.facts import Suggestion, suggest
 from incidents.models import ActorKind, DutyReply, Incident, IncidentStatus, LeakPolicy, Quantity
 from nerima_core.common import fiscal_year
-from nerima_core.common.breach_rules import BY_CODE, HEADS, Law, ReportCriterion, first_day
+from nerima_core.common.breach_rules import BY_CODE, REPORT_CRITERIA, Law, ReportCriterion, first_day
 from nerima_core.common.municipality import localize_lazy
 from nerima_core.common.wareki import BLANK, PartialDate, Precision, format_date
 from nerima_core.history.periods import in_force
@@ -282,7 +282,7 @@ def likely(incident: Incident) -> list[ReportCriterion]:
     quantities = [row for row in incident.quantities.all() if not row.is_removed]
     answers = {row.head: row for row in incident.duty_answers.all()}
     found = []
-    for head in HEADS:
+    for head in REPORT_CRITERIA:
         row = answers.get(head.code)
         answer = Answer(DutyReply(row.reply), row.reason, row.answered_on, row.suggested) if row else None
         question = Question(head, suggest(head, incident, quantities), answer)
@@ -294,7 +294,7 @@ def likely(incident: Incident) -> list[ReportCriterion]:
 
 def part_of(law: Law, incident: Incident, known_on: date, read: Asked) -> LawPart:
     """The questions of `law` that are asked of a case known on `known_on`."""
-    of_law = [head for head in HEADS if head.law == law]
+    of_law = [head for head in REPORT_CRITERIA if head.law == law]
     enacted = [head for head in of_law if head.first <= known_on]
     if not enacted:
         return LawPart(law, [], f"施行前：{format_date(first_day(law))}から適用されます。")

@@ -25,7 +25,7 @@ def with_awaited_facts(incidents: QuerySet) -> QuerySet:
     )
 
 
-def awaited_words(incident: Incident) -> str:
+def awaited_facts_text(incident: Incident) -> str:
     """Return a text that names the reporting criterion that awaits facts from the department, or "" if there is none.
 
     It is also "" while the office has not read the department's answer. Needs `with_awaited_facts`.
@@ -37,7 +37,7 @@ def awaited_words(incident: Incident) -> str:
     return f"確認中の要件：{BY_CODE[facts['first_unknown']].words}{more}"
 
 
-def awaited_by(incident: Incident) -> date | None:
+def facts_due_on(incident: Incident) -> date | None:
     """Return the date by which the department should supply facts: the last day for the prompt report (速報).
 
     Return None if the start date is unknown, or if another criterion already makes that report required.

@@ -118,5 +118,5 @@ def deadlines(
 
 def reference(known_on: date, law: Law, heads: list[breach_rules.ReportCriterion], day: date) -> list[Deadline]:
     """What the days would be, were a report owed: before the law (no `heads`), or while a head is looked into."""
-    counted = deadlines(breach_rules.counted(known_on, law, heads), known_on, (), day)
+    counted = deadlines(breach_rules.deadlines_under(known_on, law, heads), known_on, (), day)
     return [replace(deadline, is_before_the_law=not heads) for deadline in counted]

@@ -125,7 +125,7 @@ def report_changes(last: Coverage, now: Coverage, law: Law) -> str:
     return "、".join(filter(None, [report_gap(last, now, law), *changes]))
 
 
-def unnamed(notice: Coverage, now: Coverage, laws: Collection[Law]) -> str:
+def notice_gap(notice: Coverage, now: Coverage, laws: Collection[Law]) -> str:
     """Describe the added data items and the laws that a notice to the persons did not mention, or return "" if none.
 
     A notice sent before any criterion (号) was judged cites no law, and counts for every law that applies.
@@ -138,7 +138,7 @@ def has_new_items(before: Coverage, now: Coverage) -> bool:
     return bool(_added_words(before, now))
 
 
-def has_other_items(before: Coverage, now: Coverage) -> bool:
+def has_changed_items(before: Coverage, now: Coverage) -> bool:
     """Return whether an item was added or removed. A rewording is neither."""
     return has_new_items(before, now) or bool(_removed_words(before, now))
 

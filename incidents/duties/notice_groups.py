@@ -6,7 +6,7 @@ import sys
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 
-from incidents.duties.coverage import Coverage, growth, in_words, unnamed
+from incidents.duties.coverage import Coverage, growth, in_words, notice_gap
 from incidents.models import Reach
 from incidents.models.quantities import PERSONS, Total
 from nerima_core.common.breach_rules import Law
@@ -20,7 +20,7 @@ _OUTNUMBERED = "不達または通知しないとして登録した人数が、�
 
 
 @dataclass(frozen=True)
-class Groups:
+class NoticeGroups:
     """The numbers of an incident's affected persons by notification status.
 
     `told` (notified), `returned` (undelivered), `excused` (exempt) and `owed` (still to be notified) add up to `total`,
@@ -115,29 +115,29 @@ class Groups:
 
 def groups_of(
     entries: Sequence[Coverage], now: Coverage, laws: Collection[Law], *, is_bounded: bool, unaffected: int = 0
-) -> Groups:
+) -> NoticeGroups:
     """Split the affected persons by notification status, by applying `entries` in chronological order.
 
     `is_bounded`: the count has an upper limit, so the duty can be met by numbers alone.
     `unaffected`: how many persons need no new notice, because the added items do not concern them.
     """
-    total, groups = now.counts.get(PERSONS), Groups()
+    total, groups = now.counts.get(PERSONS), NoticeGroups()
     is_numbered = any(one.reach == EXCUSED and one.recipients for one in entries)
     for one in entries:
         # An entry covers at most the persons counted at its time. If it used another unit that has not grown since, it
         # covered the same persons.
         uncounted = 0 if growth(one.counts, now.counts) else total or 0
         whole = one.counts.get(PERSONS) or (sys.maxsize if one.recipients else uncounted)
-        groups = _moved(groups, one, whole, is_current=not unnamed(one, now, laws), keeps_excused=is_numbered)
+        groups = _apply_entry(groups, one, whole, is_current=not notice_gap(one, now, laws), keeps_excused=is_numbered)
     if total:
         counted = [entry for entry in entries if entry.reach != EXCUSED and not entry.is_upper_bound]
         most = max((entry.counts.get(PERSONS, 0) for entry in counted), default=0)
         is_assumed = bool(groups.told) and most > max(total, groups.told + groups.returned + groups.excused)
-        groups = replace(_fitted(groups, total, unaffected), is_assumed=is_assumed)
+        groups = replace(_fit_to_total(groups, total, unaffected), is_assumed=is_assumed)
     if now.is_upper_bound:
         groups = replace(groups, bound=Total(total, now.certainty).words)
     entries = [one for one in entries if one.reach != Reach.UNDELIVERED and one.recipients != 0]
-    current = [one for one in entries if not unnamed(one, now, laws)]
+    current = [one for one in entries if not notice_gap(one, now, laws)]
     named = {unit: max(one.counts.get(unit, 0) for one in current) for each in current for unit in each.counts}
     left = growth(named | ({PERSONS: total} if total else {}), now.counts)
     if persons := groups.owed + groups.returned:
@@ -147,7 +147,7 @@ def groups_of(
     if not left and (is_bounded or is_for_all):
         return replace(groups, is_met=True)
     notices = [one for one in entries if one.reach != EXCUSED]
-    if notices and not groups.told and (lacking := unnamed(notices[-1], now, laws)):
+    if notices and not groups.told and (lacking := notice_gap(notices[-1], now, laws)):
         more = in_words(growth(notices[-1].counts, now.counts))
         return replace(groups, gap=f"{lacking}、増加した{more}" if more else lacking)
     if now.is_upper_bound and groups.owed:
@@ -156,7 +156,7 @@ def groups_of(
     return replace(groups, gap=gap, is_gap_counted=left == {PERSONS: groups.owed})
 
 
-def _fitted(groups: Groups, total: int, unaffected: int) -> Groups:
+def _fit_to_total(groups: NoticeGroups, total: int, unaffected: int) -> NoticeGroups:
     """Return the groups adjusted to add up to `total`.
 
     If the count fell, it is unknown who was removed, so the undelivered and exempt groups keep their entered numbers.
@@ -169,13 +169,15 @@ def _fitted(groups: Groups, total: int, unaffected: int) -> Groups:
     told = min(groups.told + unaffected, room)
     excused = min(groups.excused, total - returned - told)
     owed = total - returned - told - excused
-    fitted = Groups(
+    fitted = NoticeGroups(
         total, told, returned, excused, owed, reached, unaffected=unaffected, dropped=groups.reached - reached
     )
     return replace(fitted, is_lowered=bool(entered) and told < groups.told, is_outnumbered=entered > total)
 
 
-def _moved(groups: Groups, entry: Coverage, whole: int, *, is_current: bool, keeps_excused: bool) -> Groups:
+def _apply_entry(
+    groups: NoticeGroups, entry: Coverage, whole: int, *, is_current: bool, keeps_excused: bool
+) -> NoticeGroups:
     """Return the notification groups after applying one notice, returned letter or exemption.
 
     An entry without a number applies to its whole group. One that lacks current data items adds nobody to `told`.

@@ -28,13 +28,13 @@ class NoticeSteps(StepParts):
             return replace(sent, note=note, links=[*sent.links, *links])
         if not notice.articles:
             is_left_to_us = self.duties.guideline_report and not self.duties.unsettled and not self._is_closed
-            return self._guideline_notice(title) if is_left_to_us else self._unasked_notice(title)
+            return self._guideline_notice(title) if is_left_to_us else self._voluntary_notice(title)
         if not notice.is_open:
             return Step(title, unneeded=True, note=notice.exemption, links=links)
         note = f"{notice.remainder}{'、'.join(notice.unexcused or notice.articles)}。状況に応じて速やかに通知します。"
         return replace(self._to_send(title, note, StatementKind.NOTICE), links=links)
 
-    def _unasked_notice(self, title: str) -> Step:
+    def _voluntary_notice(self, title: str) -> Step:
         """Return the step for notifying the persons when no law is known to require it.
 
         It offers a voluntary notice, or tracks one that the office has started.

@@ -9,7 +9,7 @@ from incidents.duties.steps import wait_for_facts
 from incidents.models import LEAK_REPORTS, StatementKind
 from nerima_core.common.breach_rules import Law
 from nerima_core.common.wareki import month_day
-from nerima_core.dispatches.forms import ISSUING, LEFT
+from nerima_core.dispatches.forms import ALREADY_SENT, ISSUING
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.web.steps import Step, StepLink
 
@@ -27,13 +27,13 @@ class ReportSteps(StepParts):
             if kind == StatementKind.FINAL and running == [kind]:
                 yield from self._with_interim_report(step, deadline.law, law)
             elif kind == StatementKind.FINAL and StatementKind.PROMPT in running and step.button and not step.paper:
-                query = f"?{ISSUING}={LEFT}&kind={kind}&law={deadline.law}"
+                query = f"?{ISSUING}={ALREADY_SENT}&kind={kind}&law={deadline.law}"
                 links = self._links("既に提出した", "draft_statement", query)
                 yield replace(step, note=f"{step.note}速報の後に作成します。", button=None, links=links)
             else:
                 yield step
         due = next((deadline.last for deadline in self.duties.awaited if deadline.kind == kind), None)
-        yield from (sent := list(self._sent_unasked(kind)))
+        yield from (sent := list(self._sent_without_duty(kind)))
         is_followed_up = any(follow_up.kind == kind for follow_up in self.duties.follow_ups)
         # The report under the guideline replaces the prompt and final reports only once every criterion (号) is ruled
         # out.
@@ -63,7 +63,7 @@ class ReportSteps(StepParts):
             links = self._links("確報の前に続報を出す", "draft_statement", f"?kind={kind}&law={law}")
             yield replace(final, links=[*final.links, *links])
 
-    def _sent_unasked(self, kind: StatementKind) -> Iterator[Step]:
+    def _sent_without_duty(self, kind: StatementKind) -> Iterator[Step]:
         """Yield completed steps for reports of this kind that were sent under a law that does not currently require
         one.
         """

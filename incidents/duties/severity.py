@@ -38,7 +38,7 @@ def severity_of(incident: Incident, quantities: Iterable[Quantity], replies: Map
     `replies` maps criterion codes to answers. The office's "yes" always applies. Its "no" applies until the facts raise
     the question on a different ground.
     """
-    found = by_the_facts(incident, quantities, replies)
+    found = severity_from_facts(incident, quantities, replies)
     is_current = found is None or found.ground == incident.serious_ground
     if incident.is_serious or (incident.is_serious is False and is_current):
         return Severity(incident.is_serious, incident.serious_reason, found.ground if found else "")
@@ -47,7 +47,9 @@ def severity_of(incident: Incident, quantities: Iterable[Quantity], replies: Map
     return found
 
 
-def by_the_facts(incident: Incident, quantities: Iterable[Quantity], replies: Mapping[str, str]) -> Severity | None:
+def severity_from_facts(
+    incident: Incident, quantities: Iterable[Quantity], replies: Mapping[str, str]
+) -> Severity | None:
     """Judge from the facts and `replies` alone whether the incident is a serious My Number accident (重大事故).
 
     The office's own decision is ignored. Return None if nothing suggests one.

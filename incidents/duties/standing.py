@@ -13,9 +13,9 @@ from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
 from incidents.duties.applicable_laws import Scope, scope_of
 from incidents.duties.asking import Answer, Asked, Knowing, LawPart, Question, is_my_number_leak, knowing, part_of
 from incidents.duties.clocks import Deadline, deadlines, reference
-from incidents.duties.coverage import Coverage, coverage_of, has_grown, report_changes, report_gap, unnamed
+from incidents.duties.coverage import Coverage, coverage_of, has_grown, notice_gap, report_changes, report_gap
 from incidents.duties.facts import persons_of, suggest
-from incidents.duties.notice_groups import EXCUSED, Groups, groups_of
+from incidents.duties.notice_groups import EXCUSED, NoticeGroups, groups_of
 from incidents.duties.reported_facts import Exemption, PastFacts
 from incidents.duties.responsible_organs import holders_of
 from incidents.duties.severity import Severity, severity_of
@@ -33,13 +33,21 @@ from incidents.models import (
     Telling,
 )
 from incidents.models.statements import DUTY_PAPERS, disposed_incidents
-from nerima_core.common.breach_rules import BY_CODE, GUIDELINE, HEADS, NOTICE_ARTICLES, Law, ReportCriterion, clocks
+from nerima_core.common.breach_rules import (
+    BY_CODE,
+    GUIDELINE,
+    NOTICE_ARTICLES,
+    REPORT_CRITERIA,
+    Law,
+    ReportCriterion,
+    clocks,
+)
 from nerima_core.common.request_cache import request_cached
 from nerima_core.common.wareki import format_date, month_day
 from nerima_core.dispatches.models import Dispatch, Status
 from nerima_core.dispatches.papers import PaperStatus
 
-_FIRST_LAW = min(head.first for head in HEADS)
+_FIRST_LAW = min(head.first for head in REPORT_CRITERIA)
 _OUTGROWN = "通知しないと判断した後に、本人の数または項目が増えたか、本人が特定されました。"
 _NO_MY_NUMBER = "特定個人情報を含まないことの確認"
 Covered = Sequence[tuple[Statement, Coverage]]  # in the order of their sending
@@ -59,7 +67,7 @@ class PersonsNotice:
     exemption: str
     measure: str
     unexcused: Sequence[str]
-    groups: Groups
+    groups: NoticeGroups
     is_exemption_outgrown: bool = False
     last_told_on: date | None = None
 
@@ -445,7 +453,7 @@ def _notices(covered: Covered, tellings: Sequence[Telling], past: PastFacts, now
 
 def _unaffected(incident: Incident, now: Coverage, laws: Sequence[Law]) -> int:
     """What the office said of the added items says nothing about an item or a law that came later."""
-    if not incident.unaffected_persons or unnamed(Coverage(**incident.unaffected_coverage), now, laws):
+    if not incident.unaffected_persons or notice_gap(Coverage(**incident.unaffected_coverage), now, laws):
         return 0
     return incident.unaffected_persons
 

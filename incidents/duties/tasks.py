@@ -9,7 +9,7 @@ from django.db.models import QuerySet
 from django.urls import reverse, reverse_lazy
 
 from incidents.cases.narrowing import TO_REPORT
-from incidents.cases.reopened_duties import to_judge
+from incidents.cases.reopened_duties import needing_duty_check
 from incidents.duties.approvals import awaited_approvals
 from incidents.duties.clocks import Deadline
 from incidents.duties.standing import Duties, duties_of_all, may_owe
@@ -27,7 +27,7 @@ TO_ACCEPT = "incidents_to_accept"
 _SHORT_NAMES = {Law.ACT: "法第68条", Law.MEDICAL: "法第26条", Law.MY_NUMBER: "番号法"}
 
 
-class Owed(NamedTuple):
+class DutyTask(NamedTuple):
     """One task for an incident's legal duty, with the deadlines that it shows in the calendar."""
 
     incident: Incident
@@ -47,7 +47,7 @@ def shared_duties(source: TaskSource, cases: list[Incident]) -> dict[Incident, D
     return known
 
 
-def acceptance(case: Incident, duties: Duties) -> dict[str, str]:
+def acceptance_task_fields(case: Incident, duties: Duties) -> dict[str, str]:
     """Return the fields of the task to accept a reported incident."""
     if looks_plain(case, duties):
         url = reverse("settle_incident", args=[case.pk])
@@ -55,7 +55,7 @@ def acceptance(case: Incident, duties: Duties) -> dict[str, str]:
     return {"verb": "事故の報告を受け付ける", "button": "報告を確認"}
 
 
-def report_task(label: str, law: Law, duties: Duties) -> dict[str, str]:
+def report_task_fields(label: str, law: Law, duties: Duties) -> dict[str, str]:
     """Return the verb, button label and duty name for the task to send a report to the Commission.
 
     They name the law if the incident is reported under more than one.
@@ -92,12 +92,12 @@ class ReportsOwed(TaskSource):
     arose = first_written(Incident)
     has_further_steps = True
 
-    def read(self, rows: QuerySet) -> list[Owed]:
+    def read(self, rows: QuerySet) -> list[DutyTask]:
         """Return a task for each outstanding duty of the incidents, the most urgent first.
 
         Incidents without an exact discovery date come first, because more of their time may have elapsed than it seems.
         """
-        rows = rows.filter(self.shared("incidents to judge", to_judge))
+        rows = rows.filter(self.shared("incidents to judge", needing_duty_check))
         cases = list(super().read(rows.annotate(changed_at=last_written(Incident))))
         duties = shared_duties(self, cases)
         found = [owed for case in cases if duties[case].open_points for owed in self._owed(case, duties[case])]
@@ -105,10 +105,10 @@ class ReportsOwed(TaskSource):
         in_a_week = self.day + timedelta(days=WEEK)
         return sorted(found, key=lambda owed: (not owed.duties.lacks_the_day, owed.task.day or in_a_week))
 
-    def task(self, row: Owed) -> Task:
+    def task(self, row: DutyTask) -> Task:
         return row.task
 
-    def dates(self, row: Owed) -> Iterator[Due]:
+    def dates(self, row: DutyTask) -> Iterator[Due]:
         """Yield the task's calendar entries for its report deadlines, even while the reporting duty is
         not yet judged.
         """
@@ -118,12 +118,12 @@ class ReportsOwed(TaskSource):
             fields = {"part": f"{deadline.law} {deadline.kind}", "is_guideline": deadline.is_guideline}
             yield from self.entry(row.incident, day=deadline.last, title=title, outside_title=outside, **fields)
 
-    def _owed(self, case: Incident, duties: Duties) -> Iterator[Owed]:
+    def _owed(self, case: Incident, duties: Duties) -> Iterator[DutyTask]:
         step = _first_step(case, duties)
         if step:
             yield self._preliminary(case, duties, step)
         for deadline in duties.running:
-            words = report_task(deadline.label, deadline.law, duties)
+            words = report_task_fields(deadline.label, deadline.law, duties)
             details = [f"{COMMISSION}への{deadline.label}"]
             if not step:
                 details += _unjudged_words(duties)
@@ -132,28 +132,28 @@ class ReportsOwed(TaskSource):
                 words |= {"verb": f"再判定して{words['verb']}", "button": "再判定"}
             task = self._task(case, f"{deadline.law} {deadline.kind}", details, day=deadline.last, **words)
             task = replace(task, is_guideline=deadline.is_guideline)
-            yield Owed(case, duties, self._by_paper(task, case, [deadline.kind], deadline.law), [deadline])
+            yield DutyTask(case, duties, self._by_paper(task, case, [deadline.kind], deadline.law), [deadline])
         if duties.lacks_guideline_report:
-            words = report_task("漏えい等報告", Law.MY_NUMBER, duties)
+            words = report_task_fields("漏えい等報告", Law.MY_NUMBER, duties)
             details = [f"{COMMISSION}への特定個人情報の漏えい等報告"]
             task = self._task(case, "guideline", details, since=case.filed_on, **words)
-            yield Owed(case, duties, self._by_paper(task, case, LEAK_REPORTS, Law.MY_NUMBER))
+            yield DutyTask(case, duties, self._by_paper(task, case, LEAK_REPORTS, Law.MY_NUMBER))
         for follow_up in duties.follow_ups:
-            words = report_task(follow_up.label, follow_up.law, duties)
+            words = report_task_fields(follow_up.label, follow_up.law, duties)
             details = [f"{COMMISSION}への{follow_up.label}（{follow_up.words}）{follow_up.why_undated}"]
             task = self._task(case, f"{follow_up.law} further", details, since=_changed_on(case), **words)
             task = replace(task, is_undated=bool(follow_up.why_undated))
-            yield Owed(case, duties, self._by_paper(task, case, [follow_up.kind], follow_up.law))
+            yield DutyTask(case, duties, self._by_paper(task, case, [follow_up.kind], follow_up.law))
         if duties.notice.is_open:
             left = duties.notice.groups.gap
             details = [f"本人への通知{left and f'（{left}）'}"]
             task = self._task(case, "notice", details, verb="本人に通知する", duty="本人への通知", is_undated=True)
-            yield Owed(case, duties, self._by_paper(task, case, [StatementKind.NOTICE]))
+            yield DutyTask(case, duties, self._by_paper(task, case, [StatementKind.NOTICE]))
 
     def _by_paper(self, task: Task, case: Incident, kinds: Collection[str], law: str = "") -> Task:
         return replace(task, approvals=awaited_approvals(self, case, kinds, law))
 
-    def _preliminary(self, case: Incident, duties: Duties, step: dict[str, str]) -> Owed:
+    def _preliminary(self, case: Incident, duties: Duties, step: dict[str, str]) -> DutyTask:
         """Return the task for the step that must precede the reports, due by the earliest possible report deadline.
 
         It also carries the reports' calendar entries while they are not known to be required.
@@ -167,10 +167,10 @@ class ReportsOwed(TaskSource):
         if case.status == IncidentStatus.REPORTED:
             task = replace(task, key=self.key_of(case, TO_ACCEPT))
         if duties.running:
-            return Owed(case, duties, task)
+            return DutyTask(case, duties, task)
         if day:
             task = replace(task, duty="報告義務の判定")
-        return Owed(case, duties, task, duties.awaited)
+        return DutyTask(case, duties, task, duties.awaited)
 
     def _task(self, case: Incident, part: str, details: Sequence[str], **fields: Any) -> Task:
         detail = "　".join([*department_names(case), *details])
@@ -188,7 +188,7 @@ def _changed_on(case: Incident) -> date | None:
 def _first_step(case: Incident, duties: Duties) -> dict[str, str]:
     """Return the fields of the task that must precede the incident's reports, or an empty dict if there is none."""
     if case.status == IncidentStatus.REPORTED:
-        return acceptance(case, duties)
+        return acceptance_task_fields(case, duties)
     if duties.lacks_the_day:
         return {"verb": "発覚日を入力して対応する", "button": "発覚日を入力"}
     if any(deadline.kind == StatementKind.PROMPT for deadline in duties.running):

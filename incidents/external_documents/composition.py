@@ -13,7 +13,7 @@ from incidents.models.incidents import NO_LEAK
 from incidents.models.statements import OWN_WORDS, SEQUEL_MARK
 from incidents.public_explanation.audience_texts import DAMAGE, STATE
 from incidents.public_explanation.versions import PublicExplanation, public_actor
-from incidents.statements.joint_sections import CASE, Drafted, layout_key, one_after_another
+from incidents.statements.joint_sections import CASE, DraftedSection, layout_key, merge_into_joint_release
 from nerima_core.common.municipality import localize
 from nerima_core.common.wareki import format_date
 
@@ -85,7 +85,7 @@ class Occasion:
     organ: str = ""
 
 
-def is_part(key: str) -> bool:
+def is_explanation_section(key: str) -> bool:
     """Return whether the section with this key prints part of the public explanation, which only a
     letter may reword.
     """
@@ -116,25 +116,28 @@ def announced_on(day: date) -> str:
     return format_date(day, "weekday").partition("年")[2] + "発表"
 
 
-def sections_of(subjects: Sequence[Subject], occasion: Occasion, wording: Wording) -> list[Drafted]:
+def sections_of(subjects: Sequence[Subject], occasion: Occasion, wording: Wording) -> list[DraftedSection]:
     """Compose the document's sections from its layout, adding an opening sentence and an empty one for the office's
     text.
     """
     drafts = [list(_sections(subject.account, occasion, wording)) for subject in subjects]
     sections = drafts[0]
     if subjects[1:]:
-        sections = one_after_another(drafts, [subject.account.title for subject in subjects], _OF_AN_INCIDENT)
+        sections = merge_into_joint_release(drafts, [subject.account.title for subject in subjects], _OF_AN_INCIDENT)
     elif subjects[0].earlier_days and {STATE, DAMAGE} & {*subjects[0].updated}:
         sections = _with_news_first(sections)
     heads = [section for section in sections if section.style == Style.HEAD]
     if occasion.organ:
-        heads.append(Drafted("sender", "発 表 者", Style.HEAD, occasion.organ))
-    lead = next((section for section in sections if section.key == LEAD), Drafted(LEAD, "", Style.PROSE, ""))
-    opening = [replace(lead, text=_lead(lead.text, subjects, occasion.kind)), Drafted(OWN_WORDS, "", Style.PROSE, "")]
+        heads.append(DraftedSection("sender", "発 表 者", Style.HEAD, occasion.organ))
+    lead = next((section for section in sections if section.key == LEAD), DraftedSection(LEAD, "", Style.PROSE, ""))
+    opening = [
+        replace(lead, text=_lead(lead.text, subjects, occasion.kind)),
+        DraftedSection(OWN_WORDS, "", Style.PROSE, ""),
+    ]
     return [*heads, *opening, *(section for section in sections if section.style != Style.HEAD and section != lead)]
 
 
-def _with_news_first(sections: list[Drafted]) -> list[Drafted]:
+def _with_news_first(sections: list[DraftedSection]) -> list[DraftedSection]:
     """Move the current status (現在の状況) and secondary damage before the overview, which a follow-up's readers
     already know.
     """
@@ -167,14 +170,14 @@ def _lead(standard: str, subjects: Sequence[Subject], kind: str) -> str:
     return _joined(*lines)
 
 
-def _sections(account: PublicExplanation, occasion: Occasion, wording: Wording) -> Iterator[Drafted]:
+def _sections(account: PublicExplanation, occasion: Occasion, wording: Wording) -> Iterator[DraftedSection]:
     texts = _texts(account, occasion, {spec["key"] for spec in wording["sections"]})
     for spec in wording["sections"]:
         text = _joined(texts.get(spec["key"], ""), _standard_text(spec.get("text", ""), occasion))
         if spec["key"] == "apology" and account.is_one_person:
             text = text.replace("対象となった皆様", "対象となった方")
         heading = _ALL_CLEAR_HEADINGS.get(spec["key"], "") if account.is_harmless else ""
-        yield Drafted(spec["key"], heading or spec["heading"], spec["style"], text)
+        yield DraftedSection(spec["key"], heading or spec["heading"], spec["style"], text)
 
 
 def _standard_text(text: str, occasion: Occasion) -> str:

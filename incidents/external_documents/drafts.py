@@ -6,11 +6,11 @@ from datetime import date
 from django.utils import timezone
 
 from incidents.external_documents import composition
-from incidents.external_documents.composition import ADDRESSEE, ANNOUNCED, Occasion, Subject, is_part
+from incidents.external_documents.composition import ADDRESSEE, ANNOUNCED, Occasion, Subject, is_explanation_section
 from incidents.follow_up_notices import follow_up_texts
 from incidents.models import AccountVersion, Incident, Statement, StatementKind, StatementSection
 from incidents.public_explanation.facts import facts_of
-from incidents.public_explanation.status import AccountNotReady, explanation_status, require_account
+from incidents.public_explanation.status import AccountNotReady, explanation_status, require_explanation
 from incidents.public_explanation.versions import PARTS, PublicExplanation
 from incidents.statements import form_items
 from incidents.statements.checks import finished_page, has_letterhead, layout_of, section_of, wording_of
@@ -38,7 +38,7 @@ def version_for(incident: Incident, kind: str) -> AccountVersion:
     standing = explanation_status(incident)
     if standing.version and standing.account and not standing.account.lacking(kind):
         return standing.version
-    return require_account(incident, kind)
+    return require_explanation(incident, kind)
 
 
 def versions_of(paper: Statement) -> list[AccountVersion]:
@@ -60,15 +60,15 @@ def require_current(draft: Statement) -> None:
     """
     for incident in incidents_of(draft):
         if draft.account_version_id or explanation_status(incident).needs_review:
-            require_account(incident, draft.kind)
-    contact = "".join(section.text for section in standing_sections(draft) if section.key == "contact")
+            require_explanation(incident, draft.kind)
+    contact = "".join(section.text for section in active_sections(draft) if section.key == "contact")
     if draft.account_version_id and contact_on(contact, timezone.localdate()) != contact:
         # The contact cannot be updated automatically: only a person knows the current unit (係) and telephone number.
         why = "問合せ先に、組織改正前の課の名称があります。名称と電話番号を改めます。"
         raise AccountNotReady(draft.incident, why, draft.kind)
 
 
-def standing_sections(paper: Statement) -> list[StatementSection]:
+def active_sections(paper: Statement) -> list[StatementSection]:
     return [section for section in paper.sections.all() if not section.is_removed]
 
 
@@ -80,7 +80,7 @@ def subjects_of(paper: Statement, incidents: Sequence[Incident] = ()) -> list[Su
     is_correction = paper.pk and any(section.key == REPLACES for section in paper.sections.all())
     subjects = []
     for incident in incidents or incidents_of(paper):
-        account = PublicExplanation.of(explanation_status(incident).version or require_account(incident))
+        account = PublicExplanation.of(explanation_status(incident).version or require_explanation(incident))
         subjects.append(Subject(account) if is_correction else _subject(paper, incident, account))
     return subjects
 
@@ -91,7 +91,7 @@ def _subject(paper: Statement, incident: Incident, account: PublicExplanation) -
     )
 
 
-def head_of(paper: Statement, subjects: Sequence[Subject]) -> dict[str, str]:
+def title_and_issuer(paper: Statement, subjects: Sequence[Subject]) -> dict[str, str]:
     """Return the document's default title and issuer as a dict.
 
     A letter's issuer includes the municipality's name, because outsiders cannot identify a section (課) without it.
@@ -102,12 +102,12 @@ def head_of(paper: Statement, subjects: Sequence[Subject]) -> dict[str, str]:
     elif paper.kind == StatementKind.PRESS_RELEASE:
         issuer = composition.departments_of(subjects)
     else:
-        issuer = _present_departments(paper, subjects[0].account)
+        issuer = _current_departments(paper, subjects[0].account)
         issuer = municipality.current().qualified(issuer) if paper.kind == StatementKind.NOTICE else issuer
     return {"title": composition.title_of(subjects, paper.kind, wording), "issuer": issuer[:200]}
 
 
-def _present_departments(paper: Statement, account: PublicExplanation) -> str:
+def _current_departments(paper: Statement, account: PublicExplanation) -> str:
     """Return the names of the explanation's departments, or of their successors on the document's date,
     joined by "／".
     """
@@ -136,7 +136,7 @@ def preview(incident: Incident, account: PublicExplanation, kind: str, day: date
     """Render a preview of a document that is not drafted yet, from a public explanation that need not be confirmed."""
     paper = Statement(incident=incident, kind=kind, paper_day=day or timezone.localdate(), has_particulars=True)
     subjects = [_subject(paper, incident, account)]
-    head = head_of(paper, subjects)
+    head = title_and_issuer(paper, subjects)
     paper.title = head["title"]
     paper.issuer = head["issuer"]
     if has_letterhead(paper):
@@ -156,7 +156,7 @@ def head_facts(paper: Statement) -> list[Fact]:
             for incident in incidents_of(paper)
             for label, words in facts_of(incident).items()
         ]
-    head = head_of(paper, subjects_of(paper))
+    head = title_and_issuer(paper, subjects_of(paper))
     issuer = [Fact("issuer", "発出者", head["issuer"])] if wording_of(paper)["shows_issuer"] else []
     return [*issuer, Fact("title", "件名", head["title"])]
 
@@ -172,12 +172,12 @@ def changes_of(draft: Statement, dispatch: Dispatch) -> list[ChangedFact]:
 
 
 def _changed_sections(paper: Statement) -> Iterator[ChangedFact]:
-    sections = standing_sections(paper)
+    sections = active_sections(paper)
     drafted = {section.key: section.drafted for section in sections if section.key != REPLACES}
     now = {section.key: section.drafted for section in new_sections(paper, subjects_of(paper))}
     labels = {section.key: label_of(section) for section in sections}
     for key in now | drafted:
-        is_compared = is_part(key) or paper.status == PaperStatus.DRAFT
+        is_compared = is_explanation_section(key) or paper.status == PaperStatus.DRAFT
         if is_compared and key not in (ADDRESSEE, ANNOUNCED) and drafted.get(key, "") != now.get(key, ""):
             yield ChangedFact(labels.get(key, "本文"), drafted.get(key, ""), now.get(key, ""))
 
@@ -196,13 +196,13 @@ def added_texts(paper: Statement) -> list[tuple[str, str]]:
     That is the text which did not come from a confirmed public explanation.
     """
     places = []
-    for section in standing_sections(paper):
+    for section in active_sections(paper):
         confirmed = section.drafted.splitlines() if paper.account_version_id else []
         lines = [line for line in section.text.splitlines() if line not in confirmed]
         places.append((f"「{label_of(section)}」", "\n".join(lines)))
     head = {"issuer": form_items.signer(paper), "title": ""}
     if paper.account_version_id:
-        head = head_of(paper, subjects_of(paper))
+        head = title_and_issuer(paper, subjects_of(paper))
     for name, label in (("title", "件名"), ("issuer", "発出者")):
         places.append((label, getattr(paper, name).removeprefix(head[name])))
     return places

@@ -7,7 +7,7 @@ from typing import Any
 
 from django import forms
 
-from incidents.external_documents.composition import ADDRESSEE, ANNOUNCED, LEAD, is_part
+from incidents.external_documents.composition import ADDRESSEE, ANNOUNCED, LEAD, is_explanation_section
 from incidents.models import Statement, StatementKind, StatementSection, Style
 from incidents.statements.checks import has_letterhead
 from incidents.statements.completeness import NOTICE_ITEMS, label_of
@@ -53,12 +53,12 @@ class OutwardPaperForm(TwoColumnForm):
             del self.fields["number"], self.fields["seal"]
         if not self.is_letter:
             del self.fields["title"]
-        self._ask_addressee(paper, next((section for section in sections if section.key == ADDRESSEE), None))
-        self._ask_texts([section for section in sections if section.key not in (ADDRESSEE, ANNOUNCED)])
+        self._add_addressee_field(paper, next((section for section in sections if section.key == ADDRESSEE), None))
+        self._add_text_fields([section for section in sections if section.key not in (ADDRESSEE, ANNOUNCED)])
         if release_offer:
             self.fields["with_release"] = forms.BooleanField(label=release_offer, required=False)
 
-    def _ask_addressee(self, paper: Statement, section: StatementSection | None) -> None:
+    def _add_addressee_field(self, paper: Statement, section: StatementSection | None) -> None:
         """Set up the addressee choices, or remove the addressee fields if the document has no such section.
 
         The default addressee is preselected only if the letter has a number, which shows that a user has already
@@ -75,11 +75,11 @@ class OutwardPaperForm(TwoColumnForm):
         elif paper.number or section.text != section.drafted:
             self.initial["addressee"] = section.text
 
-    def _ask_texts(self, sections: Sequence[StatementSection]) -> None:
+    def _add_text_fields(self, sections: Sequence[StatementSection]) -> None:
         additions = []
         rewordings = []
         for section in sections:
-            if is_part(section.key) and not self.is_letter:
+            if is_explanation_section(section.key) and not self.is_letter:
                 continue
             if section.key == LEAD and not section.drafted:
                 continue
@@ -87,13 +87,13 @@ class OutwardPaperForm(TwoColumnForm):
             self.fields[name] = textarea_field(
                 label_of(section),
                 max(2, section.text.count("\n") + 1),
-                required=is_part(section.key) and section.key in NOTICE_ITEMS,
+                required=is_explanation_section(section.key) and section.key in NOTICE_ITEMS,
                 initial=section.text,
                 show_hidden_initial=True,
                 validators=[long_text],
                 help_text="1行に「日付｜内容」を入力します。" if section.style == Style.TIMELINE else "",
             )
-            if section.drafted or is_part(section.key):
+            if section.drafted or is_explanation_section(section.key):
                 rewordings.append(name)
             else:
                 additions.append(name)

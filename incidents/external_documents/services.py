@@ -49,7 +49,7 @@ def write_paper(
     if paper.pk is None:
         paper = services.draft_statement(paper.incident, kind=paper.kind, law="", paper_day=on, actor=actor)
         lock = paper.lock
-    headings = {section.key: section.heading for section in drafts.standing_sections(paper)}
+    headings = {section.key: section.heading for section in drafts.active_sections(paper)}
     paper = services.edit_statement(
         paper,
         title=title or paper.title,
@@ -62,9 +62,9 @@ def write_paper(
         seal=seal,
     )
     if with_release:
-        _tie(_release_beside(paper, on, actor), paper, actor)
+        _bundle_with_letter(_release_beside(paper, on, actor), paper, actor)
     elif with_release is not None and (release := release_draft(paper.incident)):
-        _tie(release, None, actor)
+        _bundle_with_letter(release, None, actor)
     return paper
 
 
@@ -82,7 +82,7 @@ def _release_beside(letter: Statement, on: date, actor: Actor) -> Statement:
     return services.draft_statement(incident, kind=kind, law="", paper_day=on, actor=actor)
 
 
-def _tie(release: Statement, letter: Statement | None, actor: Actor) -> None:
+def _bundle_with_letter(release: Statement, letter: Statement | None, actor: Actor) -> None:
     kind = kinds.get(Statement.PAPER_KIND)
     dispatch = dispatch_for_draft(kind, release)
     lead = dispatch_for_draft(kind, letter) if letter else None
@@ -91,7 +91,7 @@ def _tie(release: Statement, letter: Statement | None, actor: Actor) -> None:
         save(dispatch, actor, "edit_statement")
 
 
-def remake(draft: Statement, actor: Actor) -> None:
+def regenerate_draft(draft: Statement, actor: Actor) -> None:
     """Regenerate a draft from the current public explanations. Raises AccountNotReady, DomainError.
 
     The draft keeps its addressee and number. The office's own text stays in removed sections, to be shown beside it.
@@ -102,9 +102,9 @@ def remake(draft: Statement, actor: Actor) -> None:
     issuer_facts = [fact for fact in head_facts(draft) if fact.name == "issuer"]
     keeps_issuer = issuer_facts and not changes(dispatch.made_from, issuer_facts, dispatch.key)
     services.take_versions(draft, actor, _REMAKE)
-    stored = {section.key: section for section in drafts.standing_sections(draft)}
+    stored = {section.key: section for section in drafts.active_sections(draft)}
     subjects = drafts.subjects_of(draft)
-    head = drafts.head_of(draft, subjects)
+    head = drafts.title_and_issuer(draft, subjects)
     draft.title = head["title"] + ("（訂正）" if REPLACES in stored else "")
     draft.issuer = draft.issuer if keeps_issuer else head["issuer"]
     draft.check_lock(draft.lock)  # bump the lock, so that anyone editing the draft sees that it changed
@@ -138,14 +138,16 @@ def draft_correction(old: Statement, sentence: str, on: date, actor: Actor) -> S
     services.take_versions(draft, actor, "draft_statement")
     StatementSection(statement=draft, key=REPLACES, text=sentence).save_as(actor, action="draft_statement")
     subjects = drafts.subjects_of(draft, incidents_of(draft))
-    draft.store_as(actor, action="draft_statement", title=drafts.head_of(draft, subjects)["title"] + "（訂正）")
-    written = {section.key: section for section in drafts.standing_sections(old) if section.text != section.drafted}
+    draft.store_as(
+        actor, action="draft_statement", title=drafts.title_and_issuer(draft, subjects)["title"] + "（訂正）"
+    )
+    written = {section.key: section for section in drafts.active_sections(old) if section.text != section.drafted}
     for position, section in enumerate(drafts.new_sections(draft, subjects), 1):
         section.position = position
         if own := written.get(section.key):
             _carry_over(own, section, actor)
         services.save_section(section, actor, "draft_statement")
-    approvals.note_facts(Statement.PAPER_KIND, draft, actor=actor, action="correct_dispatch")
+    approvals.store_fact_snapshot(Statement.PAPER_KIND, draft, actor=actor, action="correct_dispatch")
     return draft
 
 

@@ -33,7 +33,7 @@ class WritePaperView(SubmitMixin, DraftEditor):
     @cached_property
     def sections(self) -> list[StatementSection]:
         paper = self.object
-        return drafts.standing_sections(paper) if paper.pk else drafts.new_sections(paper, drafts.subjects_of(paper))
+        return drafts.active_sections(paper) if paper.pk else drafts.new_sections(paper, drafts.subjects_of(paper))
 
     def form_options(self) -> dict[str, Any]:
         return {
@@ -50,14 +50,14 @@ class WritePaperView(SubmitMixin, DraftEditor):
 
         When submitting for approval, each missing part is an error on its field.
         """
-        self.refuse_past_day(form)
+        self.reject_past_date(form)
         if form.is_valid() and SUBMIT in self.request.POST:
-            paper, sections = self._as_typed(form.arguments())
+            paper, sections = self._with_entered_values(form.arguments())
             for part in missing_parts(paper, sections, has_letterhead=has_letterhead(paper)):
                 form.add_error(part.field if part.field in form.fields else None, f"{part.label}：{part.words}。")
         return bool(form.is_valid())
 
-    def _as_typed(self, typed: dict[str, Any]) -> tuple[Statement, list[StatementSection]]:
+    def _with_entered_values(self, typed: dict[str, Any]) -> tuple[Statement, list[StatementSection]]:
         paper = copy(self.object)
         for name in typed.keys() & {"title", "issuer", "number", "seal", "paper_day"}:
             setattr(paper, name, typed[name])
@@ -69,7 +69,7 @@ class WritePaperView(SubmitMixin, DraftEditor):
     def preview(self, form: OutwardPaperForm) -> str:
         typed = form.arguments() if form.is_bound else {"with_release": form.initial["with_release"]}
         typed.pop("paper_day", None)  # a date that has no layout is rejected when the form is saved
-        pages = [finished_page(*self._as_typed(typed))]
+        pages = [finished_page(*self._with_entered_values(typed))]
         if typed.get("with_release"):
             pages.append(self._release_page())
         elif self.object.kind == StatementKind.PRESS_RELEASE:

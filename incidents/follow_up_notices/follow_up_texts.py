@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import date
 
 from incidents.duties.standing import duties_of
-from incidents.follow_up_notices.sent_notices import AUDIENCE_OF, Log, Message, logs_of
+from incidents.follow_up_notices.sent_notices import AUDIENCE_OF, Message, MessageLog, logs_of
 from incidents.follow_up_notices.snapshots import Change, compare, was_printed
 from incidents.models import Audience, Incident, Reach, Statement, StatementKind
 from incidents.models.quantities import total_persons
@@ -16,7 +16,7 @@ from incidents.public_explanation.status import explanation_status
 from incidents.public_explanation.versions import PublicExplanation, public_actor
 from incidents.statements.date_wording import occurred_words
 from incidents.statements.facts import facts_of, quantities_of
-from nerima_core.common.breach_rules import HEADS
+from nerima_core.common.breach_rules import REPORT_CRITERIA
 from nerima_core.common.request_cache import request_cached
 from nerima_core.printing.prose.placeholders import alphanumerics
 
@@ -74,7 +74,7 @@ def updated_parts(paper: Statement, incident: Incident, account: PublicExplanati
     return list(dict.fromkeys(parts))
 
 
-def sequel_readers(log: Log, incident: Incident) -> list[tuple[Message, int]]:
+def sequel_readers(log: MessageLog, incident: Incident) -> list[tuple[Message, int]]:
     """Return the earlier notices that a follow-up letter refers to, each with its number of persons.
 
     Notices that already gave the current public explanation are left out, unless all of them did.
@@ -90,9 +90,9 @@ def sequel_readers(log: Log, incident: Incident) -> list[tuple[Message, int]]:
     return behind or notices
 
 
-def _papers(incident: Incident) -> Log:
+def _papers(incident: Incident) -> MessageLog:
     messages = logs_of((incident.pk,))[incident.pk].messages
-    return Log([message for message in messages if message.paper or message.reach == Reach.UNDELIVERED])
+    return MessageLog([message for message in messages if message.paper or message.reach == Reach.UNDELIVERED])
 
 
 def is_interim(report: Statement) -> bool:
@@ -118,14 +118,14 @@ def sequel_text(report: Statement, incident: Incident) -> str:
     now = logs_of((incident.pk,))[incident.pk].present_snapshot(incident)
     ticks = report.change_rows or {}
     lines = []
-    for change in (*_heads_change(report, last), *compare(last.snapshot, now, with_new=True)):
+    for change in (*_criteria_change(report, last), *compare(last.snapshot, now, with_new=True)):
         printed = replace(change, after=occurred_words(incident)) if change.name == "occurred" else change
         if ticks.get(f"{incident.pk}-{change.name}", True):
             lines.append(f"・{_line(printed, last)}")
     return "\n".join(lines)
 
 
-def _heads_change(report: Statement, last: Message) -> Iterator[Change]:
+def _criteria_change(report: Statement, last: Message) -> Iterator[Change]:
     before = _articles(last.snapshot.coverage.heads, report.law)
     after = _articles([head.code for head in facts_of(report.incident, report.paper_day).heads], report.law)
     if before != after:
@@ -134,7 +134,7 @@ def _heads_change(report: Statement, last: Message) -> Iterator[Change]:
 
 
 def _articles(codes: Collection[str], law: str) -> str:
-    return "、".join(head.article for head in HEADS if head.code in codes and head.law == law)
+    return "、".join(head.article for head in REPORT_CRITERIA if head.code in codes and head.law == law)
 
 
 def _line(change: Change, last: Message) -> str:

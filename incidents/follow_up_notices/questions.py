@@ -7,7 +7,7 @@ from datetime import date
 
 from incidents.duties.standing import duties_of
 from incidents.follow_up_notices.sent_notices import logs_of
-from incidents.follow_up_notices.updates import Update, account_updates
+from incidents.follow_up_notices.updates import Update, explanation_updates
 from incidents.models import Audience, Incident, Recovery
 from incidents.models.incidents import HARMS
 from incidents.public_explanation.audience_texts import POSTING, PUBLIC, differences, is_progress
@@ -45,12 +45,12 @@ def questions_about(
     asked = last.asked if last else []
     answered = []
     if last:
-        former = account_updates(incident, duties, log, standing, PublicExplanation.of(last), asked)
+        former = explanation_updates(incident, duties, log, standing, PublicExplanation.of(last), asked)
         answered = [(update.key, update.values) for update in former]
     # A document from an earlier release has no version either, but it stated the facts as they were when it was issued.
     if standing.may_be_untrue or not any(message.paper and not message.version for message in log.messages):
         asked = [Audience.PERSONS, Audience.PRESS, POSTING]
-    updates = account_updates(incident, duties, log, standing, account, asked)
+    updates = explanation_updates(incident, duties, log, standing, account, asked)
     news = [update for update in updates if (update.key, update.values) not in answered and not update.waiver]
     return [Question(update, _needs_reason(update, account, standing)) for update in news]
 

@@ -65,7 +65,7 @@ class Message:
 
 
 @dataclass
-class Log:
+class MessageLog:
     """The messages sent about one incident, oldest first, and its current affected counts."""
 
     messages: list[Message] = field(default_factory=list)
@@ -151,12 +151,12 @@ def _without(groups: list[tuple[Message, int]], persons: int) -> list[tuple[Mess
 
 
 @request_cached
-def logs_of(keys: tuple[int, ...]) -> dict[int, Log]:
+def logs_of(keys: tuple[int, ...]) -> dict[int, MessageLog]:
     """Return a dict from incident ID to its message log.
 
     It takes four queries for any number of incidents, or one if no messages were sent.
     """
-    logs: dict[int, Log] = defaultdict(Log)
+    logs: dict[int, MessageLog] = defaultdict(MessageLog)
     for message in sorted(_messages(records_of(keys)), key=lambda message: (message.day, message.record.pk)):
         logs[message.record.incident_id].messages.append(message)
     for count in rows_of(Quantity, tuple(logs)):

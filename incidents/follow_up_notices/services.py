@@ -8,7 +8,7 @@ from django.db import transaction
 from incidents.duties.coverage import coverage_of
 from incidents.duties.reported_facts import exemption_of
 from incidents.duties.standing import duties_of
-from incidents.follow_up_notices.snapshots import Snapshot, present_snapshot
+from incidents.follow_up_notices.snapshots import Snapshot, current_snapshot
 from incidents.follow_up_notices.updates import REVIEW, updates_of
 from incidents.models import Audience, FactRecord, Incident, Statement, Telling
 from nerima_core.history.errors import DomainError, ReasonRequired
@@ -26,7 +26,7 @@ def record_paper(paper: Statement, *, actor: Actor, action: str = "issue_stateme
     )
     for key, version in versions.items():
         incident = Incident.objects.get(pk=key)
-        snapshot = present_snapshot(incident)
+        snapshot = current_snapshot(incident)
         if not incident.data_items:  # "under investigation" (調査中) covers none of the items found later
             snapshot = replace(
                 snapshot, coverage=replace(snapshot.coverage, item_additions=incident.item_additions - 1)
@@ -45,13 +45,13 @@ def record_telling(telling: Telling, *, actor: Actor, action: str) -> None:
         record.account_version = telling.incident.accounts.filter(
             confirmed_on__lte=telling.told_on.end or date.min
         ).last()
-        _store(record, present_snapshot(telling.incident), actor, action)
+        _store(record, current_snapshot(telling.incident), actor, action)
 
 
 def record_exemption(incident: Incident, *, actor: Actor) -> None:
     record = FactRecord(incident=incident, exemption=exemption_of(incident))
     last = incident.fact_records.filter(exemption__isnull=False).last()
-    snapshot = present_snapshot(incident)
+    snapshot = current_snapshot(incident)
     if last is None or (last.exemption, last.coverage) != (record.exemption, asdict(snapshot.coverage)):
         _store(record, snapshot, actor, "exempt_notice")
 

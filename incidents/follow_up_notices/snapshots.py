@@ -6,7 +6,7 @@ from typing import Any
 
 from incidents import occurrence
 from incidents.duties import found_heads
-from incidents.duties.coverage import Coverage, coverage_of, has_other_items, names_my_number
+from incidents.duties.coverage import Coverage, coverage_of, has_changed_items, names_my_number
 from incidents.models import (
     ActorKind,
     CauseCertainty,
@@ -124,7 +124,7 @@ def snapshot_of(incident: Incident, counts: Sequence[Quantity], heads: Sequence[
     return Snapshot(facts, coverage_of(incident, counts, heads))
 
 
-def present_snapshot(incident: Incident) -> Snapshot:
+def current_snapshot(incident: Incident) -> Snapshot:
     counts = list(incident.quantities.filter(counted=Counted.AFFECTED, is_removed=False))
     return snapshot_of(incident, counts, [head.code for head in found_heads(incident)])
 
@@ -163,7 +163,7 @@ def _differs(name: str, then: Snapshot, now: Snapshot) -> bool:
     if name == "receivers" and not after:  # an earlier release filled it in with the number of persons
         return False
     if name == "items":
-        return not before or has_other_items(then.coverage, now.coverage)
+        return not before or has_changed_items(then.coverage, now.coverage)
     if name == "damage" and not then.facts[name]:
         return now.facts[name] in (SecondaryDamage.HAPPENED, SecondaryDamage.FEARED)
     return bool(before) or name in _PENDING
@@ -181,7 +181,7 @@ def _is_untrue(name: str, then: Snapshot, now: Snapshot) -> bool:
     before = then.facts[name]
     after = now.facts[name]
     if name == "figures":
-        return _has_other_figures(then.coverage, now.coverage)
+        return _figures_contradict(then.coverage, now.coverage)
     if name == "damage" and before == after:
         return bool(then.facts["damage_note"])
     if name == "damage":
@@ -191,7 +191,7 @@ def _is_untrue(name: str, then: Snapshot, now: Snapshot) -> bool:
     return bool(alphanumerics(before) != alphanumerics(after))  # confirming a presumed cause keeps its text
 
 
-def _has_other_figures(then: Coverage, now: Coverage) -> bool:
+def _figures_contradict(then: Coverage, now: Coverage) -> bool:
     """Return whether the current counts contradict the earlier ones.
 
     Adding a breakdown or another unit does not, and neither does confirming an approximate count as exact.

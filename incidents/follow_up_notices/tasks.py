@@ -7,15 +7,15 @@ from django.db.models import OuterRef, QuerySet
 from django.db.models.functions import Coalesce, Greatest
 from django.urls import reverse
 
-from incidents.cases.reopened_duties import to_judge
+from incidents.cases.reopened_duties import needing_duty_check
 from incidents.duties.approvals import awaited_approvals
 from incidents.duties.standing import Duties
-from incidents.duties.tasks import report_task, shared_duties
+from incidents.duties.tasks import report_task_fields, shared_duties
 from incidents.follow_up_notices.sent_notices import logs_of
-from incidents.follow_up_notices.updates import REVIEW, Update, may_owe_update, updates_of, watched
+from incidents.follow_up_notices.updates import REVIEW, Update, may_owe_update, possibly_needing_updates, updates_of
 from incidents.models import LEAK_REPORTS, Audience, Incident, StatementKind, TimelineEvent
 from incidents.public_explanation.audience_texts import PUBLIC
-from incidents.public_explanation.status import account_url, standings_of
+from incidents.public_explanation.status import explanation_statuses, explanation_url
 from nerima_core.common.breach_rules import Law
 from nerima_core.web.tasks import Priority, Task, TaskSource, register
 from nerima_core.web.tasks.start_dates import last_of, last_written
@@ -23,7 +23,7 @@ from nerima_core.web.tasks.start_dates import last_of, last_written
 _NEW_FACTS = TimelineEvent.history.filter(incident=OuterRef("pk"), is_unread=True)
 
 
-class Untold(NamedTuple):
+class PendingUpdates(NamedTuple):
     """The outstanding follow-up notices that one task covers.
 
     `words` overrides the task source's default task fields.
@@ -55,41 +55,41 @@ class UpdatesOwed(TaskSource):
     is_computed = True
     can_return = True
     related = ["kind", "partner", "department__parent"]
-    queryset = watched(Incident.objects.all())
+    queryset = possibly_needing_updates(Incident.objects.all())
     arose = Greatest(last_written(Incident), Coalesce(last_of(_NEW_FACTS), last_written(Incident)))
 
-    def read(self, rows: QuerySet) -> list[Untold]:
-        cases = list(super().read(rows.filter(self.shared("incidents to judge", to_judge))))
-        standings = standings_of(cases)
+    def read(self, rows: QuerySet) -> list[PendingUpdates]:
+        cases = list(super().read(rows.filter(self.shared("incidents to judge", needing_duty_check))))
+        standings = explanation_statuses(cases)
         cases = [case for case in cases if may_owe_update(case, standings[case.pk])]
         duties = shared_duties(self, cases)
         logs = logs_of(tuple(case.pk for case in cases))
-        found: list[Untold] = []
+        found: list[PendingUpdates] = []
         for case in cases:
             updates = updates_of(case, duties[case], logs[case.pk], standings[case.pk])
             found += self._untold(case, duties[case], [update for update in updates if update.is_task])
         # Legal duties come first, because the home page shows only the first tasks.
         return sorted(found, key=lambda untold: "duty" not in untold.words)
 
-    def _untold(self, case: Incident, duties: Duties, updates: Sequence[Update]) -> Iterator[Untold]:
+    def _untold(self, case: Incident, duties: Duties, updates: Sequence[Update]) -> Iterator[PendingUpdates]:
         others = []
         for update in updates:
-            if words := _legal_words(update, duties):
-                yield Untold(case, [update], words | {"key": f"{self.key_of(case)}:{update.key}"})
+            if words := _legal_task_fields(update, duties):
+                yield PendingUpdates(case, [update], words | {"key": f"{self.key_of(case)}:{update.key}"})
             else:
                 others.append(update)
         # the other updates wait for this review
         if reviews := [update for update in others if update.audience == REVIEW]:
-            words = {"verb": "対外説明を見直す", "button": "見直し", "step_url": account_url(case)}
+            words = {"verb": "対外説明を見直す", "button": "見直し", "step_url": explanation_url(case)}
             # The review decides whether a legally required notice is due again, so no other task may hide it.
-            yield Untold(case, reviews, words | ({"duty": reviews[0].title} if duties.notice.articles else {}))
+            yield PendingUpdates(case, reviews, words | ({"duty": reviews[0].title} if duties.notice.articles else {}))
         elif [update.key for update in others] == [PUBLIC]:
             url = reverse("decide_publication", args=[case.pk])
-            yield Untold(case, others, {"verb": "事故の公表内容を訂正する", "button": "訂正", "step_url": url})
+            yield PendingUpdates(case, others, {"verb": "事故の公表内容を訂正する", "button": "訂正", "step_url": url})
         elif others:
-            yield Untold(case, others, {})
+            yield PendingUpdates(case, others, {})
 
-    def task(self, row: Untold) -> Task:
+    def task(self, row: PendingUpdates) -> Task:
         titles = "、".join(update.title for update in row.updates)
         labels = "、".join(dict.fromkeys(change.label for update in row.updates for change in update.changes))
         fields = {"step_url": reverse("waive_update", args=[row.incident.pk])} | row.words
@@ -98,12 +98,12 @@ class UpdatesOwed(TaskSource):
         return self.line(row.incident, detail=f"{titles}（変更：{labels}）", approvals=approvals, **fields)
 
 
-def _legal_words(update: Update, duties: Duties) -> dict[str, str]:
+def _legal_task_fields(update: Update, duties: Duties) -> dict[str, str]:
     """Return the task fields for an update to a report or to a legally required notice, or an empty dict
     for any other.
     """
     if update.law:
-        return report_task("続報", Law(update.law), duties) | {"button": UpdatesOwed.button}
+        return report_task_fields("続報", Law(update.law), duties) | {"button": UpdatesOwed.button}
     if update.audience != Audience.PERSONS or not duties.notice.articles:
         return {}
     return {"verb": "変わった内容を本人に通知する", "duty": update.title}

@@ -9,8 +9,8 @@ from dataclasses import dataclass, replace
 from django.db.models import Q, QuerySet
 
 from incidents.duties.standing import Duties
-from incidents.follow_up_notices.sent_notices import COMMISSION, Log, Message, logs_of
-from incidents.follow_up_notices.snapshots import Change, Snapshot, compare, present_snapshot
+from incidents.follow_up_notices.sent_notices import COMMISSION, Message, MessageLog, logs_of
+from incidents.follow_up_notices.snapshots import Change, Snapshot, compare, current_snapshot
 from incidents.models import AccountVersion, Audience, FactRecord, Incident, IncidentStatus, Statement, StatementKind
 from incidents.models.statements import disposed_incidents
 from incidents.public_explanation.audience_texts import ITEMS, POSTING, PUBLIC, differences, only_adds
@@ -107,7 +107,7 @@ class Update:
         return not (self.is_duty or self.waiver)
 
 
-def watched(incidents: QuerySet[Incident]) -> QuerySet[Incident]:
+def possibly_needing_updates(incidents: QuerySet[Incident]) -> QuerySet[Incident]:
     """Filter to the incidents that may need a follow-up notice or a correction of the public page.
 
     An incident that an earlier release closed or cancelled needs no follow-up document.
@@ -120,7 +120,7 @@ def watched(incidents: QuerySet[Incident]) -> QuerySet[Incident]:
 
 
 def may_owe_update(incident: Incident, standing: ExplanationStatus) -> bool:
-    """Return whether the incident may need a follow-up notice, as a cheap check after `watched`.
+    """Return whether the incident may need a follow-up notice, as a cheap check after `possibly_needing_updates`.
 
     Most published incidents are closed, and their public page already shows the current explanation.
     """
@@ -129,7 +129,7 @@ def may_owe_update(incident: Incident, standing: ExplanationStatus) -> bool:
 
 
 def updates_of(
-    incident: Incident, duties: Duties, log: Log | None = None, standing: ExplanationStatus | None = None
+    incident: Incident, duties: Duties, log: MessageLog | None = None, standing: ExplanationStatus | None = None
 ) -> list[Update]:
     """Return the incident's follow-up updates for all audiences, including waived ones.
 
@@ -141,10 +141,10 @@ def updates_of(
     if incident.status == IncidentStatus.OPEN or (incident.status == IncidentStatus.CLOSED and incident.owes_updates):
         log = log or logs_of((incident.pk,))[incident.pk]
     else:  # only the public page can still need an update
-        log = Log()
+        log = MessageLog()
     updates = [*_review(incident, duties, log, standing), *_report_updates(incident, duties, log)]
     if standing.version:
-        updates += account_updates(
+        updates += explanation_updates(
             incident, duties, log, standing, PublicExplanation.of(standing.version), standing.version.asked
         )
     return [*updates, *_lost_posting(incident, log, standing)]
@@ -154,7 +154,7 @@ def paper_updates(incident: Incident, duties: Duties) -> list[Update]:
     return [update for update in updates_of(incident, duties) if update.audience != PUBLIC]
 
 
-def cancellation_updates(incident: Incident, log: Log | None = None) -> Iterator[Update]:
+def cancellation_updates(incident: Incident, log: MessageLog | None = None) -> Iterator[Update]:
     """Yield an update for the persons and for the press, if they got a document but were not told of the
     cancellation.
     """
@@ -168,7 +168,7 @@ def cancellation_updates(incident: Incident, log: Log | None = None) -> Iterator
         yield Update(incident, Audience.PRESS, [change], release)
 
 
-def _report_updates(incident: Incident, duties: Duties, log: Log) -> Iterator[Update]:
+def _report_updates(incident: Incident, duties: Duties, log: MessageLog) -> Iterator[Update]:
     """Yield an update for each law under which the facts have changed since the last report to the Commission.
 
     A law whose final report (確報) is still due is skipped, because that report will cover the changes.
@@ -186,7 +186,7 @@ def _report_updates(incident: Incident, duties: Duties, log: Log) -> Iterator[Up
             yield Update(incident, Audience.STATE, changes, last, last.paper.kind, str(law), is_duty=bool(follow_ups))
 
 
-def _review(incident: Incident, duties: Duties, log: Log, standing: ExplanationStatus) -> Iterator[Update]:
+def _review(incident: Incident, duties: Duties, log: MessageLog, standing: ExplanationStatus) -> Iterator[Update]:
     """Yield an update to review the public explanation if its facts changed after outsiders were informed.
 
     A phone call counts only if the law required the notice. The cause is a required item of that notice (規則第45条),
@@ -204,10 +204,10 @@ def _review(incident: Incident, duties: Duties, log: Log, standing: ExplanationS
         yield Update(incident, REVIEW, [ChangedFact(CAUSE, called[0].record.facts["cause"], incident.cause)])
 
 
-def account_updates(
+def explanation_updates(
     incident: Incident,
     duties: Duties,
-    log: Log,
+    log: MessageLog,
     standing: ExplanationStatus,
     account: PublicExplanation,
     asked: Collection[str],
@@ -244,7 +244,7 @@ def account_updates(
     return updates
 
 
-def _lost_posting(incident: Incident, log: Log, standing: ExplanationStatus) -> Iterator[Update]:
+def _lost_posting(incident: Incident, log: MessageLog, standing: ExplanationStatus) -> Iterator[Update]:
     """Yield an update if the incident has a substitute for notifying the persons and its posted release was taken down.
 
     Persons who got no notice may have been expected to read that release.
@@ -259,7 +259,11 @@ def _lost_posting(incident: Incident, log: Log, standing: ExplanationStatus) -> 
 
 
 def _posting_update(
-    incident: Incident, changes: Sequence[ChangedFact], posted: Message | None, log: Log, standing: ExplanationStatus
+    incident: Incident,
+    changes: Sequence[ChangedFact],
+    posted: Message | None,
+    log: MessageLog,
+    standing: ExplanationStatus,
 ) -> Update:
     last = log.last_to(Audience.PRESS)
     to_post = last.paper if last and not last.is_posted and is_still_true(last, standing) else None
@@ -283,6 +287,6 @@ def changes_since(report: Statement) -> list[ChangedFact]:
     """Return the facts that have changed since a report to the Commission was issued."""
     records = report.fact_records.select_related("incident__kind", "incident__partner")
     found = [
-        row for record in records for row in compare(Snapshot.of_record(record), present_snapshot(record.incident))
+        row for record in records for row in compare(Snapshot.of_record(record), current_snapshot(record.incident))
     ]
     return [ChangedFact(change.label, change.before, change.after) for change in found]

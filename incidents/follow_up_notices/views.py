@@ -12,7 +12,7 @@ from incidents.duties.standing import duties_of
 from incidents.follow_up_notices import services
 from incidents.follow_up_notices.updates import REVIEW, Update, updates_of
 from incidents.models import IncidentStatus
-from incidents.public_explanation.status import account_url, explanation_status
+from incidents.public_explanation.status import explanation_status, explanation_url
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.web.forms import TwoColumnLockForm, textarea_field
 from nerima_core.web.steps import StepLink
@@ -56,7 +56,7 @@ class WaiveUpdateView(IncidentFormView):
                 "連絡を記録", reverse("edit_tellings", args=[incident.pk], query={"audience": update.audience})
             )
         if not (update.law or explanation_status(incident).is_ready(update.kind)):
-            return StepLink("対外説明を見直す", account_url(incident, update.kind))
+            return StepLink("対外説明を見直す", explanation_url(incident, update.kind))
         if not update.kind:
             return StepLink("公表内容を訂正", reverse("decide_publication", args=[incident.pk]))
         if release := update.to_post:

@@ -13,7 +13,7 @@ from django.db.models import Prefetch, Q, QuerySet
 from incidents import occurrence
 from incidents.cases.figures import listed, of
 from incidents.cases.sharing import Shared
-from incidents.importing.department_matching import Directory
+from incidents.importing.department_matching import DepartmentDirectory
 from incidents.importing.follow_up_columns import Damage
 from incidents.importing.table_book import NUMBER, TableRow
 from incidents.models import Counted, Incident, IncidentDepartment, Quantity
@@ -84,7 +84,7 @@ class CaseBook:
     """
 
     def __init__(
-        self, rows: Mapping[int, TableRow], ids: Mapping[int, str], directory: Directory, *, locking: bool
+        self, rows: Mapping[int, TableRow], ids: Mapping[int, str], directory: DepartmentDirectory, *, locking: bool
     ) -> None:
         self.ids, self.directory, self.locking = ids, directory, locking
         self.by_id = {row.pk: row for row in self._cases("pk", [int(text) for text in ids.values() if is_number(text)])}

@@ -34,7 +34,7 @@ def _names(text: str, is_known: Callable[[str], bool]) -> list[str]:
         ends = range(min(len(words), first + _MOST_WORDS), first + 1, -1)
         end = next((end for end in ends if is_known(_joined(words[first:end], joints[first + 1 : end]))), first + 1)
         name = _joined(words[first:end], joints[first + 1 : end])
-        if names and _goes_on(names[-1], joints[first], name, is_known):
+        if names and _continues_name(names[-1], joints[first], name, is_known):
             names[-1] = _joined([names[-1], name], [joints[first]])
         elif name:
             names.append(name)
@@ -42,7 +42,7 @@ def _names(text: str, is_known: Callable[[str], bool]) -> list[str]:
     return names
 
 
-def _goes_on(name: str, joint: str, word: str, is_known: Callable[[str], bool]) -> bool:
+def _continues_name(name: str, joint: str, word: str, is_known: Callable[[str], bool]) -> bool:
     """Return whether `word` continues the department name `name` rather than starting a new one."""
     if _FOLLOWS.fullmatch(word):
         return True

@@ -24,7 +24,7 @@ def names_key(text: str) -> str:
     return name_key(text.replace(NAME_ONLY, "")).replace("・", "")
 
 
-class Directory:
+class DepartmentDirectory:
     """A lookup of all past and current departments by name, for an import.
 
     If `asks` is set, a name that matches no department or several becomes a question to the user. Otherwise it is kept
@@ -55,7 +55,7 @@ class Directory:
         ours, theirs = ({known.get(one.name) or names_key(one.name) for one in names} for names in (said, stored))
         return ours == theirs
 
-    def spelt(self, said: Sequence[Shared], stored: Sequence[Shared], told: Told | None) -> list[Shared]:
+    def with_stored_spelling(self, said: Sequence[Shared], stored: Sequence[Shared], told: Told | None) -> list[Shared]:
         """Return the imported departments with the names to store, keeping the incident's spelling for those it already
         has.
 

@@ -15,9 +15,9 @@ from incidents import occurrence
 from incidents.duties.asking import overtaken
 from incidents.importing import follow_up_columns
 from incidents.importing.case_book import CHUNK, CaseBook, state_of, with_parts
-from incidents.importing.department_matching import Directory
-from incidents.importing.row_facts import ACTOR, NOTICED, OCCURRED, TOLD, YEAR, is_list
-from incidents.importing.row_normalization import list_departments, one_row_each
+from incidents.importing.department_matching import DepartmentDirectory
+from incidents.importing.row_facts import ACTOR, NOTICED, OCCURRED, TOLD, YEAR, has_date_columns
+from incidents.importing.row_normalization import list_departments, merge_continuation_rows
 from incidents.importing.table_book import CAUSE, DEPARTMENTS, KIND, NUMBER, read_table
 from incidents.importing.table_cells import (
     COUNT_WITH_UNIT,
@@ -164,16 +164,16 @@ class IncidentResource(RegisterResource):
 
     def arrange(self, records: Sequence[Record], labels: Sequence[str]) -> tuple[Sequence[Record], Sequence[str]]:
         """One record for each incident; in a list, with its departments parted so that each can be matched."""
-        records = one_row_each(records)
-        if is_list(labels):
-            list_departments(records, Directory(self.today, asks=True).knows)
+        records = merge_continuation_rows(records)
+        if has_date_columns(labels):
+            list_departments(records, DepartmentDirectory(self.today, asks=True).knows)
         return records, labels
 
     def open_book(self, dataset: Dataset) -> None:
         """The rows read together, and the cases that they may mean."""
         rows = dataset.dict
-        self.is_list = is_list(rows[0])
-        self.directory = Directory(self.today, asks=self.is_list)
+        self.is_list = has_date_columns(rows[0])
+        self.directory = DepartmentDirectory(self.today, asks=self.is_list)
         self.rows = read_table(rows, self.lines, self.directory.knows)
         for column in self.columns:
             if isinstance(column.widget, TableCell):

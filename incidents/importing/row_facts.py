@@ -46,7 +46,7 @@ class RowFacts:
     remarks: list[Remark] = field(default_factory=list)
 
 
-def is_list(headings: Collection[str]) -> bool:
+def has_date_columns(headings: Collection[str]) -> bool:
     """Return whether the file has separate date columns, unlike a printed table, whose dates are in the description
     (内容).
     """
@@ -57,12 +57,12 @@ def read(cells: Mapping[str, str]) -> RowFacts:
     """Parse an imported row's dates, responsible party and counts. `cells` maps the file's `HEADINGS` to their text."""
     row = RowFacts()
     year = _year(row, cells.get(YEAR, ""))
-    row.noticed_on = _noticed(row, _spelt_out(cells.get(NOTICED, ""), cells.get(OCCURRED, ""), year), year)
+    row.noticed_on = _noticed(row, _expand_relative_date(cells.get(NOTICED, ""), cells.get(OCCURRED, ""), year), year)
     counts = _counts(row, cells)
     if not counts and (beside_items := told.counted_apart(cells.get(ITEMS, ""))[1]):
         counts = {TOLD: used(Read(beside_items, told.unused_figures(cells[ITEMS])), ITEMS, row.remarks)}
     try:
-        found = told.read(cells[TOLD], needs_date=not is_list(cells), year=year, any_unit=not counts)
+        found = told.read(cells[TOLD], needs_date=not has_date_columns(cells), year=year, any_unit=not counts)
     except ValueError as refusal:
         row.faults[TOLD] = refusal
         return row
@@ -100,7 +100,7 @@ def _date(row: RowFacts, heading: str, cell: str, year: int | None) -> PartialDa
     return day
 
 
-def _spelt_out(cell: str, earlier: str, year: int | None) -> str:
+def _expand_relative_date(cell: str, earlier: str, year: int | None) -> str:
     """Expand "same year", "same month" or "same day" (同年, 同月, 同日) at the start of `cell`, using the date in
     `earlier`.
     """
@@ -114,7 +114,7 @@ def _spelt_out(cell: str, earlier: str, year: int | None) -> str:
 
 def _noticed(row: RowFacts, cell: str, year: int | None) -> PartialDate:
     """Parse the discovery date (発覚日) cell, using the first day if it is a period, and blank if it is unknown."""
-    if (ends := dates.split_period(cell)) and ends[0] and dates.no_end(ends[1]) == "":
+    if (ends := dates.split_period(cell)) and ends[0] and dates.open_end_note(ends[1]) == "":
         cell = ends[0].strip()
     day = _date(row, NOTICED, cell, year)
     if period := occurrence.ends_of(day):
@@ -127,7 +127,7 @@ def _occurred(row: RowFacts, in_text: PartialDate, cell: str, year: int | None) 
     if own and in_text and not occurrence.overlap(own, in_text):
         one, other = occurrence.display(own), occurrence.display(in_text)
         row.faults[OCCURRED] = ValueError(f"発生日は「{one}」、内容では「{other}」です。どちらかにそろえてください。")
-    day = own if own and not occurrence.holds(own, in_text) else in_text
+    day = own if own and not occurrence.contains_date(own, in_text) else in_text
     if day:
         return day
     if not occurrence.is_unknown(own) and not occurrence.is_unknown(in_text) and OCCURRED not in row.faults:
@@ -209,7 +209,7 @@ def _with_shared_total(earlier: list[Figure], later: list[Figure]) -> Read[list[
 def _with_actor(row: RowFacts, found: Told, cells: Mapping[str, str]) -> Told:
     if cell := cells.get(ACTOR):
         match = _NOTED.fullmatch(cell)
-        actor = responsible_parties.named(match["actor"]) if match else None
+        actor = responsible_parties.actor_kind_named(match["actor"]) if match else None
         if match is None or actor is None:
             labels = [str(label) for label in ActorKind.labels]
             words = "、".join(f"「{label}」" for label in labels)
@@ -220,10 +220,10 @@ def _with_actor(row: RowFacts, found: Told, cells: Mapping[str, str]) -> Told:
             words = f"発生元は「{actor.label}」、内容では「{ActorKind(found.actor).label}」です。"
             row.faults[ACTOR] = ValueError(f"{words}どちらかにそろえてください。")
         return replace(found, actor=actor, actor_note=(match["note"] or "").strip() or found.actor_note)
-    if found.actor != ActorKind.WARD or found.actor_note or not is_list(cells):
+    if found.actor != ActorKind.WARD or found.actor_note or not has_date_columns(cells):
         return found
     subject = _SUBJECT.match(found.summary)
-    actor = responsible_parties.named(subject["actor"]) if subject else None
+    actor = responsible_parties.actor_kind_named(subject["actor"]) if subject else None
     if subject is None or actor in (None, ActorKind.WARD):
         row.names_actor = ACTOR in cells
         return found

@@ -13,7 +13,7 @@ from nerima_core.exchange.rows import Record
 _MERGED = 3  # a row without a number (番号) continues the one above if this many cells are merged
 
 
-def one_row_each(records: Sequence[Record]) -> list[Record]:
+def merge_continuation_rows(records: Sequence[Record]) -> list[Record]:
     """Merge consecutive rows that repeat one incident for each of its departments into a single record."""
     found: list[Record] = []
     for record in records:

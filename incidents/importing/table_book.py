@@ -85,7 +85,7 @@ def read_table(
         except ValueError as refusal:
             facts.faults[DEPARTMENTS] = refusal
         found.append(one)
-    _count_undated(found, OCCURRED if rows and row_facts.is_list(rows[0]) else TOLD)
+    _count_undated(found, OCCURRED if rows and row_facts.has_date_columns(rows[0]) else TOLD)
     return {row.line: row for row in found}
 
 

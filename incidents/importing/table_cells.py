@@ -8,10 +8,10 @@ from typing import Any
 from incidents.cases import figures
 from incidents.cases.sharing import Shared, line_of
 from incidents.ditto import is_ditto
-from incidents.importing.department_matching import Directory, names_key
+from incidents.importing.department_matching import DepartmentDirectory, names_key
 from incidents.importing.row_facts import NOTICED, TOLD
 from incidents.importing.table_book import DEPARTMENTS, LONGEST_NUMBER, TableRow, label_of
-from incidents.occurrence import holds
+from incidents.occurrence import contains_date
 from incidents.publication.headings import UNKNOWN
 from incidents.publication.told import Told, written
 from nerima_core.common.plausibility.kinds import ValueKind
@@ -83,7 +83,7 @@ class NoticedCell(TableCell, PartialDay):
     def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> PartialDate:
         """The date; the register's own stays where it is the same or more exact."""
         day, known = self.row_of(draft, NOTICED).facts.noticed_on, draft.state.get("noticed_on")
-        return known if known and holds(day, known) else day
+        return known if known and contains_date(day, known) else day
 
     def same(self, old: Any, new: Any) -> bool:
         """Whether they are the same days."""
@@ -151,7 +151,7 @@ class ToldCell(TableCell):
             found = replace(found, actor=known.actor, actor_note=known.actor_note)
         return replace(
             found,
-            occurred_on=known.occurred_on if holds(found.occurred_on, known.occurred_on) else found.occurred_on,
+            occurred_on=known.occurred_on if contains_date(found.occurred_on, known.occurred_on) else found.occurred_on,
             summary=_as_known(found.summary, known.summary),
             actor_note=_as_known(found.actor_note, known.actor_note),
         )
@@ -186,7 +186,7 @@ class DepartmentsCell(TableCell):
     takes_parts = is_said_once = True
     kind = ValueKind.ORGANISATION
 
-    directory: Directory
+    directory: DepartmentDirectory
 
     def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> list[Shared]:
         """The names in their order. ValueError for a name too long, and for 「同上」."""
@@ -195,7 +195,7 @@ class DepartmentsCell(TableCell):
             return known
         if any(is_ditto(one.name) for one in found):
             raise ValueError("「同上」は、他の名称と並べて書けません。所管の名称を入力してください。")
-        spelt = self.directory.spelt(found, known, self.rows[draft.line].told)
+        spelt = self.directory.with_stored_spelling(found, known, self.rows[draft.line].told)
         if names_key(self.render(spelt)) != names_key(self.render(found)):
             words = f"「{plain(value)[:60]}」は「{'、'.join(one.name for one in spelt)}」と読みました。"
             draft.remarks.append(Remark(DEPARTMENTS, words))

@@ -371,7 +371,7 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, FormerWording, HasP
     @property
     def occurred_words(self) -> str:
         """When it occurred, as understood: 令和3年5月ごろ, both ends of a range, or 不明."""
-        return occurrence.told(self.occurred_on)
+        return occurrence.display_approximate(self.occurred_on)
 
     @property
     def first_known_on(self) -> PartialDate:

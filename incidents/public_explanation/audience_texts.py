@@ -43,14 +43,14 @@ READINGS: dict[str, Mapping[str, str]] = {
 }
 
 
-def reading(account: PublicExplanation, audience: str) -> dict[str, str]:
+def texts_for_audience(account: PublicExplanation, audience: str) -> dict[str, str]:
     values = {label: getattr(account, name) for label, name in READINGS[audience].items()}
     return {label: value if isinstance(value, str) else "、".join(value) for label, value in values.items()}
 
 
 def differences(then: PublicExplanation, now: PublicExplanation, audience: str) -> list[ChangedFact]:
-    before = reading(then, audience)
-    after = reading(now, audience)
+    before = texts_for_audience(then, audience)
+    after = texts_for_audience(now, audience)
     changed = [label for label in after if before[label].split() != after[label].split()]
     return [ChangedFact(label, before[label], after[label]) for label in changed]
 

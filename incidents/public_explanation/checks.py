@@ -45,7 +45,9 @@ def texts_of(account: PublicExplanation) -> list[tuple[str, str]]:
     return [*texts, ("「件数・人数」", "\n".join(account.figure_rows)), ("「所管」", "\n".join(account.departments))]
 
 
-def doubts_about(account: PublicExplanation, source: IncidentRows, standing: ExplanationStatus) -> list[TextWarning]:
+def explanation_warnings(
+    account: PublicExplanation, source: IncidentRows, standing: ExplanationStatus
+) -> list[TextWarning]:
     cleared = standing.last.no_names if standing.last else []
     texts = texts_of(account)
     words = [*longer_words(texts), *(name for _place, text in texts for name in find_names(text))]
@@ -68,7 +70,7 @@ def doubts_about(account: PublicExplanation, source: IncidentRows, standing: Exp
     if _is_reworded(account, standing):
         doubts += [
             TextWarning(f"item:{item}", f"追加された項目「{item}」は、言い換えて記載した")
-            for item in _unnamed(account, standing)
+            for item in _unmentioned_items(account, standing)
         ]
     if source.incident.has_my_number is False and _lost_my_number(account, standing):
         doubts.append(TextWarning("my-number", "個人番号は対象に含まれないが、文中の「個人番号」の記載は正しい"))
@@ -80,14 +82,14 @@ def omitted_items(account: PublicExplanation, standing: ExplanationStatus) -> li
 
     Return an empty list if that text was rewritten, because it may then describe them in other words.
     """
-    return [] if _is_reworded(account, standing) else _unnamed(account, standing)
+    return [] if _is_reworded(account, standing) else _unmentioned_items(account, standing)
 
 
 def _is_reworded(account: PublicExplanation, standing: ExplanationStatus) -> bool:
     return standing.last is not None and standing.last.data_items.split() != account.data_items.split()
 
 
-def _unnamed(account: PublicExplanation, standing: ExplanationStatus) -> list[str]:
+def _unmentioned_items(account: PublicExplanation, standing: ExplanationStatus) -> list[str]:
     """Return the data items added since the last version that the public explanation does not mention.
 
     An explanation with no data items is not used for a letter, so nothing is missing from it.

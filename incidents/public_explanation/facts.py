@@ -85,7 +85,7 @@ def facts_in(source: IncidentRows) -> dict[str, str]:
         "内容": incident.summary,
         "発生日": occurred_words(incident),
         "発覚日": incident.noticed_on.told(),
-        "知った日": _knew(incident),
+        "知った日": _date_known_text(incident),
         "所管": "、".join(share.name for share in source.shares),
         # Use a fixed label, because the display label for the municipality's own work depends on its name.
         "発生元": "直営" if incident.actor == ActorKind.WARD else incident.get_actor_display(),
@@ -115,7 +115,7 @@ def cause_words(incident: Incident) -> str:
     return f"{incident.cause}（推定）" if is_presumed else incident.cause
 
 
-def shown_in(source: IncidentRows, count_labels: Mapping[str, str]) -> dict[str, Any]:
+def public_facts(source: IncidentRows, count_labels: Mapping[str, str]) -> dict[str, Any]:
     """Return the dates, counts and other facts that a `PublicExplanation` shows to outsiders.
 
     A department's own terms for counts and units are replaced using `count_labels`, or dropped.
@@ -129,7 +129,7 @@ def shown_in(source: IncidentRows, count_labels: Mapping[str, str]) -> dict[str,
         "occurred": occurred_words(incident),
         "is_period": occurrence.ends_of(day) is not None,
         "noticed": incident.noticed_on.told(),
-        "knew": _knew(incident),
+        "knew": _date_known_text(incident),
         "month": page_month(day),
         "table_month": table_month(day),
         # An incident imported from a published table keeps that table's wording.
@@ -144,13 +144,13 @@ def shown_in(source: IncidentRows, count_labels: Mapping[str, str]) -> dict[str,
     }
 
 
-def typed_labels(counts: Sequence[Quantity]) -> list[str]:
+def entered_count_labels(counts: Sequence[Quantity]) -> list[str]:
     """Return the distinct labels and nonstandard units that a department entered for the counts."""
     words = [word for row in counts for word in (row.of_what, "" if row.unit in UNITS else row.unit)]
     return list(dict.fromkeys(filter(None, words)))
 
 
-def _knew(incident: Incident) -> str:
+def _date_known_text(incident: Incident) -> str:
     """Return the text of the date the municipality learned of the incident, or "" if the discovery date already says
     it.
 

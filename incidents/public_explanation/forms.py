@@ -12,13 +12,13 @@ from incidents.follow_up_notices.questions import Question, possible_questions, 
 from incidents.models import AccountVersion, Audience, Incident, SecondaryDamage, StatementKind
 from incidents.models.quantities import total_persons
 from incidents.public_explanation.audience_texts import POSTING, PUBLIC
-from incidents.public_explanation.checks import doubts_about
-from incidents.public_explanation.facts import FIGURES, source_of, typed_labels
-from incidents.public_explanation.services import Answer, Wording, is_investigated, tick_name, version_from
+from incidents.public_explanation.checks import explanation_warnings
+from incidents.public_explanation.facts import FIGURES, entered_count_labels, source_of
+from incidents.public_explanation.services import Answer, ExplanationInput, checkbox_name, is_investigated, version_from
 from incidents.public_explanation.status import explanation_status, stamp_of
-from incidents.public_explanation.text_suggestions import offers_for, opening_texts
+from incidents.public_explanation.text_suggestions import opening_texts, suggested_texts
 from incidents.public_explanation.versions import HARMED, INVESTIGATED, LABELS, PARTS, PublicExplanation, required_parts
-from incidents.rereading.forms import TicksField
+from incidents.rereading.forms import ConfirmationsField
 from incidents.rereading.topics import ACCOUNT_PARTS
 from nerima_core.common.validators import long_text
 from nerima_core.printing.prose.paste_cleanup import clean
@@ -68,19 +68,21 @@ class ExplanationField(NamedTuple):
     set_aside: str
 
 
-class AccountFields(StepForm):
+class ExplanationFormBase(StepForm):
     """A base form for editing parts of a public explanation, with checkboxes to confirm the warnings about their text.
 
-    Subclasses call `add_account` to add the fields.
+    Subclasses call `add_explanation_fields` to add the fields.
     """
 
-    def add_account(self, incident: Incident, day: date, names: Sequence[str], purposes: Sequence[str] = ()) -> None:
+    def add_explanation_fields(
+        self, incident: Incident, day: date, names: Sequence[str], purposes: Sequence[str] = ()
+    ) -> None:
         self.source = source_of(incident)
         self.standing = explanation_status(incident)
         self.purposes = purposes
-        self._proposed = offers_for(self.source, day)
+        self._proposed = suggested_texts(self.source, day)
         self._stored, labels = opening_texts(self.source, self.standing.last)
-        self._words = {f"label_{number}": word for number, word in enumerate(typed_labels(self.source.counts))}
+        self._words = {f"label_{number}": word for number, word in enumerate(entered_count_labels(self.source.counts))}
         self.needed = frozenset(required_parts(purposes, incident.secondary_damage))
         others = set(self.fields)  # the closing form has its own `measures` field
         self._add_parts(names)
@@ -159,17 +161,17 @@ class AccountFields(StepForm):
                     typed[self.add_prefix(name)] = offer.text
                     self.data = typed
 
-    def ask_about_doubts(self) -> None:
+    def add_warning_checkboxes(self) -> None:
         """Add checkboxes to confirm each warning about the explanation's text.
 
         Call this after adding all other fields.
         """
-        doubts = doubts_about(self.account, self.source, self.standing)
+        doubts = explanation_warnings(self.account, self.source, self.standing)
         for part in dict.fromkeys(doubt.part for doubt in doubts):
             choices = [(doubt.key, doubt.sentence) for doubt in doubts if doubt.part == part]
             quoted = f"現在の文：{self._stored[part]}" if part and part not in self._parts else ""
-            name = self._ticks[part] = tick_name(part)
-            self.fields[name] = TicksField("読み直しが必要な文" if part else "確認が必要な語", choices, quoted)
+            name = self._ticks[part] = checkbox_name(part)
+            self.fields[name] = ConfirmationsField("読み直しが必要な文" if part else "確認が必要な語", choices, quoted)
             if part:
                 self.optional_notes = self.optional_notes | {name: "文を改めない場合にチェック"}
             else:
@@ -189,12 +191,12 @@ class AccountFields(StepForm):
         """
         return str(clean(self[name].value() or "")).strip() if name in self.fields else ""
 
-    def wording(self, **more: Any) -> Wording:
+    def wording(self, **more: Any) -> ExplanationInput:
         parts = self._stored | {name: self._typed(name) for name in PARTS if name in self._parts}
         labels = {word: self._typed(name) for name, word in self._words.items()}
         damage = self._typed("damage") if self._typed("damage") in (*SecondaryDamage.values, INVESTIGATED) else ""
         checked = [key for name in self._ticks.values() for key in self[name].value() or ()]
-        return Wording(parts, labels, damage, self.purposes, checked, **more)
+        return ExplanationInput(parts, labels, damage, self.purposes, checked, **more)
 
     @property
     def account(self) -> PublicExplanation:
@@ -249,21 +251,21 @@ class AccountFields(StepForm):
         return False
 
 
-class AccountForm(AccountFields):
+class ExplanationForm(ExplanationFormBase):
     """The form for all parts of a public explanation, with a follow-up question for each audience already informed."""
 
     seen = forms.CharField(widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, incident: Incident, day: date, purposes: Sequence[str] = (), **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.add_account(incident, day, PARTS, purposes)
+        self.add_explanation_fields(incident, day, PARTS, purposes)
         self.initial["seen"] = stamp_of(self.source, self.standing)
         asked = questions_about(incident, self.account, self.standing, day)
         possible = possible_questions(incident, self.account, self.standing, day)
         self._questions = {question.update.key: question for question in (*possible, *asked)}
         for key, question in self._questions.items():
             self._add_question(key, question, is_asked=question in asked)
-        self.ask_about_doubts()
+        self.add_warning_checkboxes()
 
     def _add_question(self, key: str, question: Question, *, is_asked: bool) -> None:
         whom, deed = _QUESTIONS[key]

@@ -16,7 +16,7 @@ def page_month(day: PartialDate) -> str:
         return "～".join(dict.fromkeys(map(page_month, ends)))
     if day.start is None or day.end is None or (day.start.year, day.start.month) != (day.end.year, day.end.month):
         return day.told()
-    return occurrence.month_words(day.start) + ("" if day.basis == Precision.DAY else day.qualifier)
+    return occurrence.format_month(day.start) + ("" if day.basis == Precision.DAY else day.qualifier)
 
 
 def table_month(day: PartialDate) -> str:
@@ -36,4 +36,4 @@ def table_month(day: PartialDate) -> str:
     is_one_month = day.end and (day.start.year, day.start.month) == (day.end.year, day.end.month)
     if day.end is None or not is_one_month or era_of(day.end) != era_of(day.start):
         return day.display().removeprefix(_UNDERSTOOD)
-    return occurrence.month_words(day.start).removeprefix(_UNDERSTOOD)
+    return occurrence.format_month(day.start).removeprefix(_UNDERSTOOD)

@@ -13,9 +13,9 @@ from django.db import transaction
 
 from incidents.follow_up_notices.questions import Question, questions_about
 from incidents.models import AccountVersion, Incident, IncidentStatus, SecondaryDamage, StatementKind
-from incidents.occurrence import month_words
-from incidents.public_explanation.checks import TextWarning, doubts_about, omitted_items, texts_of
-from incidents.public_explanation.facts import IncidentRows, facts_in, shown_in, source_of, typed_labels
+from incidents.occurrence import format_month
+from incidents.public_explanation.checks import TextWarning, explanation_warnings, omitted_items, texts_of
+from incidents.public_explanation.facts import IncidentRows, entered_count_labels, facts_in, public_facts, source_of
 from incidents.public_explanation.status import ExplanationStatus, explanation_status, stamp_of
 from incidents.public_explanation.versions import INVESTIGATED, LABELS, PARTS, PublicExplanation, required_parts
 from incidents.statements.staff_names import NamesStaff, staff_names
@@ -36,7 +36,7 @@ class Answer(NamedTuple):
 
 
 @dataclass(frozen=True)
-class Wording:
+class ExplanationInput:
     """The office's input for a new version of a public explanation. A part missing from `parts` stays unchanged.
 
     damage    a SecondaryDamage or INVESTIGATED, used if the incident has no value
@@ -55,12 +55,12 @@ class Wording:
     seen: str = ""
 
 
-def version_from(wording: Wording, source: IncidentRows, standing: ExplanationStatus) -> AccountVersion:
+def version_from(wording: ExplanationInput, source: IncidentRows, standing: ExplanationStatus) -> AccountVersion:
     """Build the unsaved version of the public explanation that confirming `wording` would store."""
     last = standing.last or AccountVersion()
     labels = {**last.count_labels, **wording.count_labels}
-    labels = {word: labels[word] for word in typed_labels(source.counts) if labels.get(word)}
-    shown = shown_in(source, labels)
+    labels = {word: labels[word] for word in entered_count_labels(source.counts) if labels.get(word)}
+    shown = public_facts(source, labels)
     incident = source.incident
     if incident.is_all_clear:
         shown["is_harmless"] = True
@@ -80,7 +80,7 @@ def is_investigated(incident: Incident, last: AccountVersion | None) -> bool:
 
 
 @transaction.atomic
-def confirm_account(incident: Incident, *, wording: Wording, on: date, actor: Actor) -> AccountVersion:
+def confirm_account(incident: Incident, *, wording: ExplanationInput, on: date, actor: Actor) -> AccountVersion:
     """Save and return a new version of the incident's public explanation.
 
     If no text or fact has changed and no outdated text was confirmed, return the last version instead. Raises
@@ -95,15 +95,15 @@ def confirm_account(incident: Incident, *, wording: Wording, on: date, actor: Ac
         incident.secondary_damage = wording.damage
     version = version_from(wording, source, standing)
     account = PublicExplanation.of(version)
-    doubts = doubts_about(account, source, standing)
+    doubts = explanation_warnings(account, source, standing)
     questions = questions_about(incident, account, standing, on)
-    faults = _faults_of_parts(account, wording, standing) | _faults_of_answers(questions, wording.answers)
-    faults |= _faults_of_doubts([doubt for doubt in doubts if doubt.key not in wording.checked])
+    faults = _part_errors(account, wording, standing) | _answer_errors(questions, wording.answers)
+    faults |= _warning_errors([doubt for doubt in doubts if doubt.key not in wording.checked])
     if faults:
         raise ValidationError(faults)
 
     last = standing.version or AccountVersion()
-    month = last.shown.get("state_month") if version.state == last.state else month_words(on)
+    month = last.shown.get("state_month") if version.state == last.state else format_month(on)
     if version.state and month:
         version.shown["state_month"] = month
     version.ticked_parts = [doubt.part for doubt in doubts if doubt.part]
@@ -120,7 +120,7 @@ def confirm_account(incident: Incident, *, wording: Wording, on: date, actor: Ac
 
 @transaction.atomic
 def confirm_accounts(
-    wordings: Mapping[Incident, Wording], *, on: date, actor: Actor
+    wordings: Mapping[Incident, ExplanationInput], *, on: date, actor: Actor
 ) -> dict[Incident, ValidationError]:
     """Confirm the public explanations of all the incidents or none, and return the errors by incident.
 
@@ -145,7 +145,7 @@ def put_on_page(version: AccountVersion, *, actor: Actor, action: str) -> None:
         version.store_as(actor, action=action, is_on_page=True)
 
 
-def _faults_of_parts(account: PublicExplanation, wording: Wording, standing: ExplanationStatus) -> dict[str, str]:
+def _part_errors(account: PublicExplanation, wording: ExplanationInput, standing: ExplanationStatus) -> dict[str, str]:
     faults = {name: f"{LABELS[name]}を入力してください。" for name in account.empty_parts(*wording.purposes)}
     if StatementKind.NOTICE in wording.purposes and not account.damage:
         faults["damage"] = "本人への通知には、二次被害の記載が必要です。分からない場合は「調査中」を選択してください。"
@@ -160,22 +160,22 @@ def _faults_of_parts(account: PublicExplanation, wording: Wording, standing: Exp
     return faults
 
 
-def _faults_of_doubts(unticked: Sequence[TextWarning]) -> dict[str, str]:
+def _warning_errors(unticked: Sequence[TextWarning]) -> dict[str, str]:
     faults = {}
     for doubt in unticked:
         subject = f"「{LABELS[doubt.part]}」は、事実が変わる前の文です" if doubt.part else "確認が必要な語があります"
-        faults[tick_name(doubt.part)] = f"{subject}。文を改めるか、このままでよい場合はチェックを入れてください。"
+        faults[checkbox_name(doubt.part)] = f"{subject}。文を改めるか、このままでよい場合はチェックを入れてください。"
     return faults
 
 
-def tick_name(part: str) -> str:
+def checkbox_name(part: str) -> str:
     """Return the name of the checkbox field that confirms the outdated `part`, or all other warnings if `part` is
     empty.
     """
     return f"checked_{part}" if part else "checked"
 
 
-def _faults_of_answers(questions: Sequence[Question], answers: Mapping[str, Answer]) -> dict[str, str]:
+def _answer_errors(questions: Sequence[Question], answers: Mapping[str, Answer]) -> dict[str, str]:
     faults = {}
     for question in questions:
         key = question.update.key

@@ -27,7 +27,7 @@ class AccountNotReady(DomainError):
     """
 
     def __init__(self, incident: Incident, why: str, kind: str = "") -> None:
-        self.url = account_url(incident, kind)
+        self.url = explanation_url(incident, kind)
         super().__init__(f"事故{incident.receipt_number}の{why}先に、対外説明を確定してください。")
 
 
@@ -107,7 +107,7 @@ class ExplanationStatus:
         return not self.obstacle(kind)
 
 
-def standings_of(incidents: Sequence[Incident]) -> dict[int, ExplanationStatus]:
+def explanation_statuses(incidents: Sequence[Incident]) -> dict[int, ExplanationStatus]:
     """Return a dict from incident ID to the status of its public explanation.
 
     It takes five queries for any number of incidents, or one if none has an explanation.
@@ -132,16 +132,18 @@ def explanation_status(incident: Incident) -> ExplanationStatus:
 
     The query is skipped if the incident is annotated with a false `has_account`, as on the case page.
     """
-    return standings_of([incident])[incident.pk] if getattr(incident, "has_account", True) else ExplanationStatus()
+    return (
+        explanation_statuses([incident])[incident.pk] if getattr(incident, "has_account", True) else ExplanationStatus()
+    )
 
 
-def unready(incidents: Sequence[Incident]) -> list[Incident]:
+def with_unready_explanation(incidents: Sequence[Incident]) -> list[Incident]:
     """Return the incidents whose public explanation is not ready for publication."""
-    standings = standings_of(incidents)
+    standings = explanation_statuses(incidents)
     return [incident for incident in incidents if not standings[incident.pk].is_ready()]
 
 
-def require_account(incident: Incident, kind: str = "") -> AccountVersion:
+def require_explanation(incident: Incident, kind: str = "") -> AccountVersion:
     """Return the confirmed public explanation that a new document or publication may use. Raises AccountNotReady."""
     standing = explanation_status(incident)
     if standing.version is None or not standing.is_ready(kind):
@@ -149,7 +151,7 @@ def require_account(incident: Incident, kind: str = "") -> AccountVersion:
     return standing.version
 
 
-def account_url(incident: Incident, kind: str = "") -> str:
+def explanation_url(incident: Incident, kind: str = "") -> str:
     return reverse("confirm_account", args=[incident.pk], query={"for": kind} if kind else None)
 
 

@@ -2,7 +2,7 @@
 
 from incidents.duties.standing import Duties
 from incidents.models import Incident, StatementKind
-from incidents.public_explanation.status import ExplanationStatus, account_url
+from incidents.public_explanation.status import ExplanationStatus, explanation_url
 from incidents.publication import publishing
 from nerima_core.common.wareki import month_day
 from nerima_core.web.steps import Button, Step, StepLink
@@ -10,7 +10,7 @@ from nerima_core.web.steps import Button, Step, StepLink
 _TITLE = "対外説明"
 
 
-def papers_ahead(incident: Incident, duties: Duties) -> list[str]:
+def outward_documents_due(incident: Incident, duties: Duties) -> list[str]:
     """Return the kinds of outward document that are due for the incident: the notice to the persons, the press release.
 
     The explanation form then requires the parts for all of them at once.
@@ -22,18 +22,18 @@ def papers_ahead(incident: Incident, duties: Duties) -> list[str]:
     return [kind for kind, is_so in is_owed.items() if is_so]
 
 
-def account_button(incident: Incident, standing: ExplanationStatus, kind: str = "") -> Button:
+def explanation_button(incident: Incident, standing: ExplanationStatus, kind: str = "") -> Button:
     label = "対外説明を見直す" if standing.version else "対外説明を作成"
-    return Button(label, account_url(incident, kind))
+    return Button(label, explanation_url(incident, kind))
 
 
-def account_step(incident: Incident, standing: ExplanationStatus, *, must_review: bool) -> Step:
+def explanation_step(incident: Incident, standing: ExplanationStatus, *, must_review: bool) -> Step:
     """Return the step to write or review the incident's public explanation.
 
     Writing it is optional, because the step of a document that needs it links here. `must_review` makes it required:
     someone was informed without an explanation, and the facts have changed since.
     """
-    button = account_button(incident, standing)
+    button = explanation_button(incident, standing)
     version = standing.version
     if standing.needs_review and (version or must_review):
         note = f"要見直し：{'、'.join(change.label for change in standing.changes)}が変わりました。"

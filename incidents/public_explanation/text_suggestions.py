@@ -26,9 +26,9 @@ from incidents.models import (
 )
 from incidents.models.choices import Harm, PaymentMeans
 from incidents.models.incidents import HARMS
-from incidents.public_explanation.facts import IncidentRows, cause_words, typed_labels
+from incidents.public_explanation.facts import IncidentRows, cause_words, entered_count_labels
 from incidents.public_explanation.versions import PARTS
-from incidents.statements.contacts import contact_on, contact_unit
+from incidents.statements.contacts import contact_on, first_non_school
 from incidents.statements.form_items import other_organ
 from incidents.timeline import printed_rows
 from incidents.timeline.printed_rows import Entry
@@ -73,7 +73,7 @@ _BY_MEANS: dict[str, str] = {
 }
 
 
-def offers_for(source: IncidentRows, day: date) -> dict[str, str]:
+def suggested_texts(source: IncidentRows, day: date) -> dict[str, str]:
     """Return a dict from each part of the public explanation to a suggested text, which is "" if the
     facts give none.
     """
@@ -108,7 +108,7 @@ def opening_texts(source: IncidentRows, last: AccountVersion | None) -> tuple[di
     if incident.has_private_note:
         return parts, {}
     parts |= {"summary": incident.summary, "cause": incident.cause, "actor_note": incident.actor_note}
-    return parts, {word: word for word in typed_labels(source.counts)}
+    return parts, {word: word for word in entered_count_labels(source.counts)}
 
 
 def built_summary(incident: Incident) -> str:
@@ -141,7 +141,7 @@ def _what_happened(incident: Incident) -> str:
 
 def _unit(incident: Incident) -> str:
     """Return the reporting department's name, or "" for a school, whose name would reveal whose pupils are affected."""
-    return contact_unit([incident.department.name]) if incident.department else ""
+    return first_non_school([incident.department.name]) if incident.department else ""
 
 
 def _title(incident: Incident) -> str:
@@ -260,7 +260,7 @@ def _contact_department(incident: Incident, sender: str, day: date) -> Departmen
     fallback = None
     for department in _involved_departments(incident):
         for unit in successors_on(department, day) or [department]:
-            if not contact_unit([unit.name]):
+            if not first_non_school([unit.name]):
                 continue
             if organ_name(unit) == sender:
                 return unit

@@ -13,7 +13,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from incidents.duties.standing import duties_of
-from incidents.follow_up_notices.sent_notices import Log, logs_of
+from incidents.follow_up_notices.sent_notices import MessageLog, logs_of
 from incidents.follow_up_notices.snapshots import owed_changes
 from incidents.follow_up_notices.upgrading import REASON
 from incidents.models import (
@@ -34,10 +34,10 @@ from incidents.public_explanation.facts import (
     RECOVERY,
     IncidentRows,
     cause_words,
+    entered_count_labels,
     facts_in,
-    shown_in,
+    public_facts,
     sources_of,
-    typed_labels,
 )
 from incidents.public_explanation.text_suggestions import built_advice
 from incidents.public_explanation.versions import PublicExplanation
@@ -82,7 +82,7 @@ def convert() -> None:
         create_all_as(rows, SYSTEM, action=_ACTION, reason=REASON)
 
 
-def _rows_of(source: IncidentRows, log: Log, tables: Sequence[YearlyTable]) -> list[AccountVersion]:
+def _rows_of(source: IncidentRows, log: MessageLog, tables: Sequence[YearlyTable]) -> list[AccountVersion]:
     """Return the unsaved public explanation rows for one incident from an earlier release.
 
     Text that appears on the public page or in an issued table becomes a confirmed version. Any other text becomes a
@@ -91,7 +91,7 @@ def _rows_of(source: IncidentRows, log: Log, tables: Sequence[YearlyTable]) -> l
     incident = source.incident
     today = timezone.localdate()
     present = _present_version(source, today)
-    present.facts |= dict(_untold(incident, log, present.summary, today))
+    present.facts |= dict(_outdated_announced_facts(incident, log, present.summary, today))
     is_in_table = any(sheets.has_row(table, PublicExplanation.of(present)) for table in tables)
     if not is_published(incident):
         return [present if is_in_table else _as_draft(present, incident)]
@@ -118,20 +118,21 @@ def _rows_of(source: IncidentRows, log: Log, tables: Sequence[YearlyTable]) -> l
 
 def _present_version(source: IncidentRows, day: date) -> AccountVersion:
     incident = source.incident
-    labels = {word: word for word in typed_labels(source.counts)}
+    labels = {word: word for word in entered_count_labels(source.counts)}
     return AccountVersion(
         incident=incident,
         number=1,
         confirmed_on=day,
         title=incident.public_title,
-        summary=incident.public_summary or (_stand_in(incident) if incident.has_private_note else incident.summary),
+        summary=incident.public_summary
+        or (_default_summary(incident) if incident.has_private_note else incident.summary),
         cause=cause_words(incident) if incident.has_private_note else incident.cause,
         actor_note=incident.actor_note,
         advice=_chosen_advice(incident),
         contact=f"{incident.contact}\n電話　{incident.telephone}".strip() if incident.telephone else incident.contact,
         count_labels=labels,
         facts=facts_in(source),
-        shown=shown_in(source, labels),
+        shown=public_facts(source, labels),
     )
 
 
@@ -146,7 +147,7 @@ def _chosen_advice(incident: Incident) -> str:
     return built_advice(incident, asks_deletion=incident.asks_deletion, warns_of_fraud=warns_of_fraud)
 
 
-def _stand_in(incident: Incident) -> str:
+def _default_summary(incident: Incident) -> str:
     """Return the default summary that an earlier release published if the office had written none."""
     who = localize("区") if incident.actor == ActorKind.WARD else incident.get_actor_display()
     medium = f"を含む{MEDIA[incident.channel]}" if incident.channel in MEDIA else ""
@@ -213,7 +214,9 @@ def _former_summary(told: str, incident: Incident) -> str:
     return "" if told.split() == incident.summary.split() else told
 
 
-def _untold(incident: Incident, log: Log, summary: str, day: date) -> Iterator[tuple[str, str]]:
+def _outdated_announced_facts(
+    incident: Incident, log: MessageLog, summary: str, day: date
+) -> Iterator[tuple[str, str]]:
     """Yield (label, old value) for each fact that changed after a letter or press release and had a follow-up task.
 
     Storing the old values makes the explanation need review (要見直し).

@@ -16,10 +16,10 @@ from incidents.duties.standing import duties_of
 from incidents.external_documents import drafts
 from incidents.models import Incident, StatementKind
 from incidents.public_explanation import services
-from incidents.public_explanation.audience_texts import PUBLIC, reading
-from incidents.public_explanation.forms import COPY, AccountFields, AccountForm
-from incidents.public_explanation.status import explanation_status, unready
-from incidents.public_explanation.steps import papers_ahead
+from incidents.public_explanation.audience_texts import PUBLIC, texts_for_audience
+from incidents.public_explanation.forms import COPY, ExplanationForm, ExplanationFormBase
+from incidents.public_explanation.status import explanation_status, with_unready_explanation
+from incidents.public_explanation.steps import outward_documents_due
 from incidents.public_explanation.versions import OUTWARD_KINDS, PublicExplanation, public_actor
 from incidents.publication import publishing, yearly
 from incidents.statements.joint_releases import statements_about
@@ -42,28 +42,28 @@ _PAGE_LABELS = {"発生日": "発生月", "件数・人数": "影響範囲"}
 _MOST_AT_ONCE = 30  # keeps the forms below Django's limit on fields in a request
 
 
-class AccountFormView(IncidentFormView):
+class ExplanationFormView(IncidentFormView):
     """A base view for an incident's page whose form edits the public explanation."""
 
-    def renewed_form(self) -> AccountFields:
+    def renewed_form(self) -> ExplanationFormBase:
         """Return the submitted form, ready to resubmit after a conflict, with the texts that another user saved
         meanwhile.
         """
-        form: AccountFields = self.get_form()
+        form: ExplanationFormBase = self.get_form()
         form.renew()
         form.is_valid()
         return form
 
 
 @method_decorator(with_request_cache, name="get")
-class ConfirmAccountView(AccountFormView):
+class ConfirmExplanationView(ExplanationFormView):
     """The view that edits, previews and confirms an incident's public explanation.
 
     `?for=` names a kind of document whose parts are required, in addition to the documents that are due or already
     made.
     """
 
-    form_class = AccountForm
+    form_class = ExplanationForm
     form_takes = {"incident": "object", "day": "today", "purposes": "purposes"}
     service = services.confirm_account
     template_name = "incidents/confirm_account.html"
@@ -78,14 +78,14 @@ class ConfirmAccountView(AccountFormView):
         account = explanation_status(self.object).account
         made = statements_about(self.object).standing().filter(kind__in=OUTWARD_KINDS).values_list("kind", flat=True)
         kept = [kind for kind in made if not account.lacking(kind)] if account else []
-        return [*asked, *papers_ahead(self.object, duties_of(self.object, self.today)), *kept]
+        return [*asked, *outward_documents_due(self.object, duties_of(self.object, self.today)), *kept]
 
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         if request.POST.keys() & {_PREVIEW, COPY}:
             return render(request, self.template_name, self.get_context_data(form=self.get_form().unchecked()))
         return super().post(request, *args, **kwargs)
 
-    def page_context(self, form: AccountForm) -> dict[str, Any]:
+    def page_context(self, form: ExplanationForm) -> dict[str, Any]:
         chosen = [self.request.POST.get(_PREVIEW), self.request.POST.get("tab"), *self.purposes, PUBLIC]
         tab = next(name for name in chosen if name in _TABS)
         context: dict[str, Any] = {"tab": tab, "tabs": _TABS}
@@ -96,7 +96,7 @@ class ConfirmAccountView(AccountFormView):
 
 def page_items(account: PublicExplanation) -> list[tuple[str, str]]:
     """Return the explanation's (label, text) pairs as the public page shows them."""
-    items = reading(account, PUBLIC) | {"発生元": public_actor(account.actor)}
+    items = texts_for_audience(account, PUBLIC) | {"発生元": public_actor(account.actor)}
     return [(_PAGE_LABELS.get(label, label), words) for label, words in items.items()]
 
 
@@ -106,10 +106,12 @@ def confirm_accounts(request: SignedInRequest) -> HttpResponse:
     """Show and confirm the public explanations that block the yearly table of `?year=` or the batch of `?period=`."""
     today = timezone.localdate()
     label, back, incidents = _chosen(request)
-    waiting = unready(list(rules.permitted(incidents.select_related("kind"), request.user, "confirm_account")))
+    waiting = with_unready_explanation(
+        list(rules.permitted(incidents.select_related("kind"), request.user, "confirm_account"))
+    )
     sent = request.POST if request.method == "POST" else None
     shown = [row for row in waiting if sent is None or f"{row.pk}-seen" in sent][:_MOST_AT_ONCE]
-    forms = {row: AccountForm(sent, prefix=str(row.pk), incident=row, day=today) for row in shown}
+    forms = {row: ExplanationForm(sent, prefix=str(row.pk), incident=row, day=today) for row in shown}
     is_copy = sent is not None and COPY in sent
     if is_copy:
         forms = {row: form.unchecked() for row, form in forms.items()}
@@ -136,7 +138,7 @@ def _chosen(request: HttpRequest) -> tuple[str, str, Any]:
     return f"{fiscal_year.label(year)}の年度別一覧", reverse("incident_year", query={"year": year}), yearly.worded(year)
 
 
-def _confirm(request: SignedInRequest, forms: dict[Incident, AccountForm]) -> bool:
+def _confirm(request: SignedInRequest, forms: dict[Incident, ExplanationForm]) -> bool:
     """Confirm all the forms' explanations and return True, or confirm none, add errors to the forms and
     return False.
     """
@@ -152,5 +154,5 @@ def _confirm(request: SignedInRequest, forms: dict[Incident, AccountForm]) -> bo
                 form.renew()
         return False
     for row, refusal in refusals.items():
-        conflicts.tell(forms[row], refusal)
+        conflicts.add_service_error(forms[row], refusal)
     return not refusals

@@ -6,7 +6,7 @@ from django.db.models import Q
 
 from incidents.models import Incident, Publication, Statement, StatementKind
 from incidents.models.statements import StatementQuerySet
-from incidents.public_explanation.status import unready
+from incidents.public_explanation.status import with_unready_explanation
 from incidents.publication.publishing import is_published, policy_on, published
 from incidents.statements.joint_releases import incidents_of
 from nerima_core.dispatches.models import Dispatch, Status
@@ -32,7 +32,7 @@ def obstacle(release: Statement, day: date) -> str:
     keys = [incident.pk for incident in incidents_of(release)]
     if published(Incident.objects.filter(pk__in=keys), day).count() < len(keys):
         return "公表していない事故を含むプレスリリースは、掲載できません。先に、対象の事故を全て公表してください。"
-    if unready(incidents_of(release)):
+    if with_unready_explanation(incidents_of(release)):
         return "対外説明が要見直しの間は、掲載できません。先に、対外説明を確定してください。"
     return ""
 

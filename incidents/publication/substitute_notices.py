@@ -22,7 +22,7 @@ def has_lost_posting(incident: Incident) -> bool:
     return set(postings.values_list("is_removed", flat=True)) == {True}
 
 
-def is_in_doubt(incident: Incident) -> bool:
+def substitute_may_have_lapsed(incident: Incident) -> bool:
     """Return whether the substitute for notifying the persons may have lapsed, because its press release was taken
     down.
 

@@ -69,7 +69,7 @@ def written(told: Told) -> str:
 
 def day_in(words: str, year: int | None = None) -> PartialDate:
     """The date of 「3年5月」, as the table writes it: without its era it is of 令和. ValueError in Japanese."""
-    inside = dates.bare(unicodedata.normalize("NFKC", words)).value
+    inside = dates.strip_time_and_remarks(unicodedata.normalize("NFKC", words)).value
     if "\n" in inside and (ends := dates.split_period(inside)):  # over two cells
         inside = "～".join(map(str.strip, ends))
     inside = inside.replace("~", "～").replace("\n", "")
@@ -79,7 +79,7 @@ def day_in(words: str, year: int | None = None) -> PartialDate:
 def beside_date(text: str) -> str:
     """The time or remark in a cell's 【】, which `read` does not keep."""
     dated = _DATED.fullmatch(text)
-    return dates.bare(dated["day"]).unused if dated else ""
+    return dates.strip_time_and_remarks(dated["day"]).unused if dated else ""
 
 
 def unused_figures(text: str) -> str:
@@ -117,7 +117,7 @@ def _dated(text: str, needs_date: bool, year: int | None) -> tuple[PartialDate, 
 def _by(text: str) -> tuple[str, str, str]:
     """Who was at work, the note on them, and the text behind their brackets."""
     by = _BY.fullmatch(text)
-    actor = responsible_parties.named(by["actor"]) if by else None
+    actor = responsible_parties.actor_kind_named(by["actor"]) if by else None
     if by is None or actor is None:
         return ActorKind.WARD, "", text
     return actor, (by["note"] or by["named"] or "").strip(), by["rest"].strip()

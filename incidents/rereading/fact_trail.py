@@ -27,7 +27,7 @@ class HistoryRow(Protocol):
     action: str
 
 
-class Save(NamedTuple):
+class FactSave(NamedTuple):
     """One write to an incident or its counts, with the incident's facts after it."""
 
     began_at: datetime
@@ -57,7 +57,7 @@ class FactTrail:
 
     incident_id: int
     rows: Sequence[Any]
-    saves: Sequence[Save]
+    saves: Sequence[FactSave]
     counts: Sequence[Quantity]
 
     @property
@@ -148,7 +148,9 @@ def fact_trail(incident_id: int) -> FactTrail:
             else:
                 quantities[row.id] = row.instance
         counts = sorted((row for row in quantities.values() if not row.is_removed), key=attrgetter("position", "pk"))
-        saves.append(Save(group[0].history_date, group[0].request_id, facts_in(IncidentRows(incident, counts=counts))))
+        saves.append(
+            FactSave(group[0].history_date, group[0].request_id, facts_in(IncidentRows(incident, counts=counts)))
+        )
     return FactTrail(incident_id, rows, saves, counts)
 
 

@@ -4,13 +4,13 @@ from collections.abc import Sequence
 
 from django import forms
 
-from incidents.rereading.paper_marks import Mark, stamp_of
+from incidents.rereading.paper_marks import OutdatedSection, stamp_of
 from nerima_core.web.forms import StepForm
 
 REREAD = "reread"
 
 
-class TicksField(forms.MultipleChoiceField):
+class ConfirmationsField(forms.MultipleChoiceField):
     """Optional checkboxes that confirm warnings.
 
     Each value identifies the warning shown, and the service validates it.
@@ -25,12 +25,12 @@ class TicksField(forms.MultipleChoiceField):
         return True
 
 
-def ask_to_reread(form: StepForm, marks: Sequence[Mark]) -> None:
+def add_reread_checkbox(form: StepForm, marks: Sequence[OutdatedSection]) -> None:
     """Add one checkbox at the top of a draft's form to confirm all its outdated texts, if there are any `marks`."""
     if not marks:
         return
     labels = "".join(dict.fromkeys(f"「{mark.label}」" for mark in marks))
     choice = (stamp_of(marks), f"{labels}の文は、現在の事実でもこの記載で正しい")
-    field = TicksField("読み直しが必要な文", [choice], help_text="正しくない場合は、編集で文を改めます。")
+    field = ConfirmationsField("読み直しが必要な文", [choice], help_text="正しくない場合は、編集で文を改めます。")
     form.fields = {REREAD: field} | form.fields
     form.needed = form.needed | {REREAD}

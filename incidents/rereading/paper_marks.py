@@ -33,7 +33,7 @@ _EDIT = "edit_statement"
 
 
 @dataclass(frozen=True)
-class Mark:
+class OutdatedSection:
     """A warning that a draft section's `lines` were written before `changes`, or contain the superseded `counts`."""
 
     key: str
@@ -71,14 +71,14 @@ class _Line(NamedTuple):
     position: int | None
 
 
-def marks_of(paper: Statement, *, with_ticked: bool = False) -> list[Mark]:
+def outdated_sections(paper: Statement, *, with_ticked: bool = False) -> list[OutdatedSection]:
     """Return a warning for each section of a draft, saved or not, whose text is outdated.
 
     `with_ticked` also includes those that the office has already confirmed on this draft.
     """
     if paper.status != PaperStatus.DRAFT or not (paper.law or _has_own_words(paper)):
         return []
-    marks: list[Mark] = []
+    marks: list[OutdatedSection] = []
     for trail in (fact_trail(incident.pk) for incident in incidents_of(paper)):
         if not trail.has_changes:
             continue
@@ -103,7 +103,7 @@ def _has_own_words(paper: Statement) -> bool:
     return any(_typed_lines(row) for row in sections_to_edit(paper) if typed_line_topics(row.key) != Topics())
 
 
-def stamp_of(marks: Sequence[Mark]) -> str:
+def stamp_of(marks: Sequence[OutdatedSection]) -> str:
     """Return a hash of these outdated-text warnings, used as the value of the checkbox that confirms them.
 
     A confirmation from a page that showed different warnings does not match.
@@ -146,7 +146,7 @@ def _may_be_outdated(line: _Line, trail: FactTrail) -> bool:
 
 def _mark(
     section: StatementSection, lines: Sequence[_Line], trail: FactTrail, readings: Sequence[_Reading]
-) -> list[Mark]:
+) -> list[OutdatedSection]:
     """Return a list with the section's outdated-text warning, or an empty list if its lines are up to date."""
     marked = []
     changes: dict[str, ChangedFact] = {}
@@ -162,7 +162,11 @@ def _mark(
             marked.append(line.text)
             changes |= {change.label: change for change in found}
             counts |= former
-    return [Mark(section.key, label_of(section), marked, list(changes.values()), sorted(counts))] if marked else []
+    return (
+        [OutdatedSection(section.key, label_of(section), marked, list(changes.values()), sorted(counts))]
+        if marked
+        else []
+    )
 
 
 @request_cached

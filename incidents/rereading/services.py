@@ -5,7 +5,7 @@ from collections.abc import Collection
 from django.db import transaction
 
 from incidents.models import Statement
-from incidents.rereading.paper_marks import TICK, marks_of, stamp_of
+from incidents.rereading.paper_marks import TICK, outdated_sections, stamp_of
 from nerima_core.dispatches.services import issuance
 from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import Actor
@@ -18,7 +18,7 @@ class OutdatedTexts(DomainError):
 
 def require_reread(paper: Statement) -> None:
     """Raise OutdatedTexts if the draft has a section with outdated text that is not confirmed."""
-    if marks := marks_of(paper):
+    if marks := outdated_sections(paper):
         labels = "、".join(dict.fromkeys(f"「{mark.label}」" for mark in marks))
         raise OutdatedTexts(
             f"{paper.kind_name}の{labels}に、事実が変わる前の文があります。"
@@ -26,9 +26,9 @@ def require_reread(paper: Statement) -> None:
         )
 
 
-def ticked_sections(paper: Statement, ticks: Collection[str]) -> list[str]:
+def confirmed_section_keys(paper: Statement, ticks: Collection[str]) -> list[str]:
     """Return the keys of the draft's outdated sections if `ticks` confirms exactly the current warnings, else `[]`."""
-    marks = marks_of(paper) if ticks else []
+    marks = outdated_sections(paper) if ticks else []
     return [mark.key for mark in marks] if stamp_of(marks) in ticks else []
 
 

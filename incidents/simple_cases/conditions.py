@@ -3,13 +3,13 @@
 It is if no reporting criterion (号) applies, it involves no My Number data (特定個人情報), and nothing is unknown.
 """
 
-from incidents.cases.contractors import lacks_subcontractor
+from incidents.cases.contractors import has_unlisted_subcontractor
 from incidents.cases.source_cases import earlier_day
 from incidents.duties.asking import Question
 from incidents.duties.standing import Duties
 from incidents.models import CauseCertainty, DutyReply, Incident, IncidentStatus, SecondaryDamage
 from incidents.statements.joint_releases import statements_about
-from nerima_core.common.breach_rules import OUTSIDE_68
+from nerima_core.common.breach_rules import ARTICLE_68_EXEMPTIONS
 from nerima_core.common.regime import Body
 
 
@@ -26,7 +26,9 @@ def looks_plain(incident: Incident, duties: Duties) -> bool:
         return False
     if incident.secondary_damage in (SecondaryDamage.HAPPENED, SecondaryDamage.FEARED):
         return False
-    if OUTSIDE_68[Body.ASSEMBLY] in duties.scope.outside_68:  # the assembly's own ordinance may require a report
+    if (
+        ARTICLE_68_EXEMPTIONS[Body.ASSEMBLY] in duties.scope.outside_68
+    ):  # the assembly's own ordinance may require a report
         return False
     return bool(duties.questions) and all(map(_is_ruled_out, duties.questions))
 
@@ -46,7 +48,7 @@ def is_plain(incident: Incident, duties: Duties) -> bool:
         return False
     if not incident.quantities.filter(is_removed=False, value__isnull=False).exists():
         return False
-    if earlier_day(incident) or lacks_subcontractor(incident):
+    if earlier_day(incident) or has_unlisted_subcontractor(incident):
         return False
     if incident.events.in_use().filter(is_unread=True).exists():
         return False

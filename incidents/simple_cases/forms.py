@@ -7,15 +7,15 @@ from django.utils import timezone
 
 from incidents.cases.forms.measures import CloseIncidentForm
 from incidents.models import Incident
-from incidents.public_explanation.forms import AccountFields
+from incidents.public_explanation.forms import ExplanationFormBase
 from incidents.public_explanation.text_suggestions import built_summary
-from incidents.simple_cases.services import way_by_policy
+from incidents.simple_cases.services import default_publication
 
 _PARTS = ("summary", "cause", "actor_note")
 _CLOSING = ("lock", "publication", "measures", "due_on", "done_on", "reason")
 
 
-class SettleIncidentForm(CloseIncidentForm, AccountFields):
+class SettleIncidentForm(CloseIncidentForm, ExplanationFormBase):
     """The form that closes a simple incident on one page.
 
     It asks for the public explanation's summary and cause, and for preventive measures if the department entered none.
@@ -32,15 +32,15 @@ class SettleIncidentForm(CloseIncidentForm, AccountFields):
             self.fields["done_on"].label = "完了日"
         self.fields["lock"] = forms.IntegerField(widget=forms.HiddenInput)
         self.fields["publication"] = forms.CharField(widget=forms.HiddenInput, required=False)
-        self.add_account(incident, timezone.localdate(), _PARTS)
+        self.add_explanation_fields(incident, timezone.localdate(), _PARTS)
         self.initial["summary"] = self.initial["summary"] or built_summary(incident)
         self.fields["summary"].help_text = "「書類」は、具体的な名称（口座振替の通知など）に改めます。"
         self.fields["cause"].help_text = ""
-        self.ask_about_doubts()
+        self.add_warning_checkboxes()
 
     @classmethod
     def of(cls, incident: Incident) -> dict[str, Any]:
-        return {"lock": incident.lock, "publication": way_by_policy(timezone.localdate())}
+        return {"lock": incident.lock, "publication": default_publication(timezone.localdate())}
 
     def arguments(self) -> dict[str, Any]:
         return {name: value for name, value in super().arguments().items() if name in _CLOSING} | {

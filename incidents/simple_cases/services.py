@@ -9,7 +9,7 @@ from incidents.cases.services.reporting import accept_incident, close_incident
 from incidents.duties.services.duties import settle_duties
 from incidents.duties.standing import duties_of
 from incidents.models import Audience, Incident, IncidentStatus, Publication
-from incidents.public_explanation.services import Answer, Wording, confirm_account
+from incidents.public_explanation.services import Answer, ExplanationInput, confirm_account
 from incidents.publication.publishing import policy_on
 from incidents.publication.services.publishing import decide_publication
 from incidents.simple_cases.conditions import is_plain
@@ -30,7 +30,7 @@ class NotPlain(DomainError):
     )
 
 
-def way_by_policy(on: date) -> str:
+def default_publication(on: date) -> str:
     """Return how an incident that meets no reporting criterion is published: in a batch, or "" if there
     is no policy.
     """
@@ -42,7 +42,7 @@ def settle_incident(
     incident: Incident,
     *,
     publication: str,
-    wording: Wording,
+    wording: ExplanationInput,
     lock: int,
     on: date,
     actor: Actor,
@@ -61,7 +61,7 @@ def settle_incident(
     incident = lock_and_authorize(incident, actor, "settle_incident")
     if not is_plain(incident, duties_of(incident, on)):
         raise NotPlain
-    if publication != way_by_policy(on):
+    if publication != default_publication(on):
         raise DomainError("画面を開いた後に、公表の基準が変わりました。画面を開き直して、公表方法を確認してください。")
     incident = settle_duties(incident, facts={}, replies={}, lock=lock, on=on, actor=actor)
     if incident.status == IncidentStatus.REPORTED:

@@ -11,7 +11,7 @@ from incidents.duties.standing import duties_of
 from incidents.models import Audience, IncidentStatus
 from incidents.public_explanation.forms import COPY
 from incidents.public_explanation.versions import public_actor
-from incidents.public_explanation.views import AccountFormView
+from incidents.public_explanation.views import ExplanationFormView
 from incidents.publication.publishing import policy_on, suggestion
 from incidents.simple_cases.conditions import is_plain
 from incidents.simple_cases.forms import SettleIncidentForm
@@ -22,7 +22,7 @@ from nerima_core.history.errors import StalePage
 
 
 @method_decorator(with_request_cache, name="get")
-class SettleIncidentView(AccountFormView):
+class SettleIncidentView(ExplanationFormView):
     form_class = SettleIncidentForm
     form_takes = {"incident": "object"}
     service = settle_incident

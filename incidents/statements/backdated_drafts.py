@@ -12,7 +12,7 @@ from nerima_core.common.wareki import format_date
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services import approvals, issuance
-from nerima_core.dispatches.services.locks import describe, dispatch_for_draft, save
+from nerima_core.dispatches.services.locks import copy_description, dispatch_for_draft, save
 from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.locks import lock_and_authorize
@@ -21,7 +21,7 @@ _ACTION = "edit_statement"
 
 
 @transaction.atomic
-def begin_left_report(
+def draft_already_sent_report(
     incident: Incident,
     *,
     kind: str,
@@ -37,11 +37,11 @@ def begin_left_report(
     draft = incident.statements.filter(kind=kind, law=law, status=PaperStatus.DRAFT).order_by("pk").last()
     if draft is None:
         draft = services.draft_statement(incident, kind=kind, law=law, paper_day=sent_on, actor=actor)
-    return note_departure(draft, sent_on=sent_on, means=means, on=on, actor=actor)
+    return mark_already_sent(draft, sent_on=sent_on, means=means, on=on, actor=actor)
 
 
 @transaction.atomic
-def note_departure(statement: Statement, *, sent_on: date, means: str, on: date, actor: Actor) -> Statement:
+def mark_already_sent(statement: Statement, *, sent_on: date, means: str, on: date, actor: Actor) -> Statement:
     """Mark a draft as already sent on `sent_on`, which dates it and ties it to that day's facts until it is issued.
 
     Any approval is voided. Text that a user wrote is kept.
@@ -56,13 +56,13 @@ def note_departure(statement: Statement, *, sent_on: date, means: str, on: date,
     approvals.void(kind.code, row, actor=actor, action=_ACTION)
     dispatch = dispatch_for_draft(kind, row)
     dispatch.options = {"sent_on": str(sent_on), "means": means}
-    describe(dispatch, row, dispatch.options)
+    copy_description(dispatch, row, dispatch.options)
     save(dispatch, actor, _ACTION)
     if row.law:  # only reports take the facts; other documents keep their text as sent
         services.take_facts(row, actor)
     services.redate(row, actor, _ACTION)
     row = kind.get(row.pk)
-    approvals.note_facts(kind.code, row, actor=actor, action=_ACTION)
+    approvals.store_fact_snapshot(kind.code, row, actor=actor, action=_ACTION)
     return row
 
 

@@ -24,14 +24,16 @@ def day_at_issue(paper_day: date) -> date:
     return today if paper_day < today and approval_mode() == Mode.IN_APPLICATION else paper_day
 
 
-def has_left(statement: Statement, dispatch: Dispatch) -> bool:
-    """Return whether the user has marked the draft as already sent on its date (`backdated_drafts.note_departure`)."""
+def was_already_sent(statement: Statement, dispatch: Dispatch) -> bool:
+    """Return whether the user has marked the draft as already sent on its date
+    (`backdated_drafts.mark_already_sent`).
+    """
     return bool(dispatch.options.get("sent_on") == str(statement.paper_day))
 
 
 def facts_day(statement: Statement, dispatch: Dispatch) -> date:
     """Return the date whose facts a draft must state: its own if it was already sent, else its date at issue."""
-    return statement.paper_day if has_left(statement, dispatch) else day_at_issue(statement.paper_day)
+    return statement.paper_day if was_already_sent(statement, dispatch) else day_at_issue(statement.paper_day)
 
 
 def dated(statement: Statement, day: date) -> Statement:
@@ -62,13 +64,13 @@ def changes_of(statement: Statement, dispatch: Dispatch, day: date) -> list[Chan
         return []
     then = dated(statement, day)
     if not statement.law:  # a document that was already sent is recorded with its text as sent
-        return [] if has_left(statement, dispatch) else drafts.changes_of(then, dispatch)
+        return [] if was_already_sent(statement, dispatch) else drafts.changes_of(then, dispatch)
     found = changes(dispatch.made_from, head_facts(then), dispatch.key) if dispatch.made_from else []
-    behind = no_longer_true(then) if is_fixed(dispatch) else behind_the_facts(then)
+    behind = no_longer_true(then) if is_possibly_approved(dispatch) else behind_the_facts(then)
     return found + [ChangedFact(row.heading or "本文", row.drafted, vars(row)["now"]) for row in behind]
 
 
-def is_fixed(dispatch: Dispatch) -> bool:
+def is_possibly_approved(dispatch: Dispatch) -> bool:
     """Return whether the draft must be treated as fixed, because its approval was requested or given.
 
     It always is if approvals are not given in this application, which then cannot know.

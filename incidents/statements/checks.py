@@ -23,12 +23,12 @@ from incidents.models import (
 )
 from incidents.models.statements import CHANGES, OWN_WORDS
 from incidents.statements import completeness, composition, form_items, joint_releases
-from incidents.statements.contacts import without_leavers
+from incidents.statements.contacts import without_former_staff
 from incidents.statements.date_wording import without_receivers
 from incidents.statements.facts import Facts, facts_of, quantities_of
 from incidents.statements.measure_notes import says_the_same
 from incidents.statements.sheets import code_of, values
-from incidents.statements.text_merge import as_last_reworded
+from incidents.statements.text_merge import carry_over_edits
 from nerima_core.common.request_cache import request_cache_scope, request_cached
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.dispatches.papers import PaperStatus
@@ -108,7 +108,7 @@ def has_letterhead(statement: Statement) -> bool:
 def sections_to_edit(statement: Statement) -> list[StatementSection]:
     """The sections of a draft and, unsaved and each after its predecessor, those that a report's layout has gained."""
     if statement.pk is None:
-        return as_last_reworded(statement, [section_of(statement, drafted) for drafted in drafted_now(statement)])
+        return carry_over_edits(statement, [section_of(statement, drafted) for drafted in drafted_now(statement)])
     stored = list(statement.sections.all())
     rows = [row for row in stored if not row.is_removed]
     if not statement.law or {spec["key"] for spec in wording_of(statement)["sections"]} <= {row.key for row in stored}:
@@ -121,9 +121,9 @@ def sections_to_edit(statement: Statement) -> list[StatementSection]:
     return rows
 
 
-def section_of(statement: Statement, one: composition.Drafted) -> StatementSection:
+def section_of(statement: Statement, one: composition.DraftedSection) -> StatementSection:
     """Unsaved."""
-    text = without_leavers(one.text) if statement.law and one.key == "contact" else one.text
+    text = without_former_staff(one.text) if statement.law and one.key == "contact" else one.text
     return StatementSection(
         statement=statement, key=one.key, heading=one.heading, style=one.style, text=text, drafted=one.text
     )
@@ -176,12 +176,12 @@ def require_same_sections(statement: Statement, day: date) -> None:
         )
 
 
-def drafted_now(report: Statement) -> list[composition.Drafted]:
+def drafted_now(report: Statement) -> list[composition.DraftedSection]:
     """What the facts give now, in the layout of the report's day."""
     return drafted_from(facts_of(report.incident, report.paper_day), report, wording_of(report))
 
 
-def drafted_from(facts: Facts, report: Statement, wording: Mapping) -> list[composition.Drafted]:
+def drafted_from(facts: Facts, report: Statement, wording: Mapping) -> list[composition.DraftedSection]:
     """The sections that `facts` give a report."""
     details = form_items.details_of(report, facts) if wording.get("letterhead") else {}
     sections = composition.draft(replace(facts, law=report.law, details=details), wording)
@@ -189,7 +189,7 @@ def drafted_from(facts: Facts, report: Statement, wording: Mapping) -> list[comp
     return [*sections[:place], *_additions(facts, report), *sections[place:]]
 
 
-def _additions(facts: Facts, report: Statement) -> list[composition.Drafted]:
+def _additions(facts: Facts, report: Statement) -> list[composition.DraftedSection]:
     """The sections that follow from an earlier report, in whatever layout."""
     if report.status != PaperStatus.DRAFT or report.incident.status == IncidentStatus.CANCELLED:
         return []
@@ -198,11 +198,11 @@ def _additions(facts: Facts, report: Statement) -> list[composition.Drafted]:
     return later_sections(follow_up_texts.sequel_text(report, facts.incident)) if is_later else []
 
 
-def later_sections(changes: str) -> list[composition.Drafted]:
+def later_sections(changes: str) -> list[composition.DraftedSection]:
     """Return the place for the office's own words, and the changed values. Neither is printed while it is empty."""
     return [
-        composition.Drafted(OWN_WORDS, "今回の報告の説明", Style.PROSE, ""),
-        composition.Drafted(CHANGES, follow_up_texts.REPORT_HEADING, Style.PROSE, changes),
+        composition.DraftedSection(OWN_WORDS, "今回の報告の説明", Style.PROSE, ""),
+        composition.DraftedSection(CHANGES, follow_up_texts.REPORT_HEADING, Style.PROSE, changes),
     ]
 
 

@@ -16,7 +16,7 @@ class ChoicesForm(TwoColumnForm):
     statement: Statement
     choice_names: Sequence[str] = ()
 
-    def ask_marks(self, unknown: Collection[str]) -> None:
+    def add_investigated_checkboxes(self, unknown: Collection[str]) -> None:
         """Add an "under investigation" (調査中) checkbox for each eligible section in `unknown`, except in a final
         report.
 

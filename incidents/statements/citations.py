@@ -17,7 +17,7 @@ def in_full(article: str) -> str:
     return _TITLES.get(name, name) + mark + rest
 
 
-def heads_in_full(heads: Sequence[ReportCriterion]) -> str:
+def criteria_in_full(heads: Sequence[ReportCriterion]) -> str:
     """Cite reporting criteria (号) of one regulation, one per line.
 
     Only the first line names the regulation in full.

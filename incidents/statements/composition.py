@@ -24,7 +24,7 @@ from incidents.statements.contact_lines import reported_lines
 from incidents.statements.facts import Facts
 from incidents.statements.form_items import LAW, WITHDRAWN
 from incidents.statements.harm import harm_line, receiver_line
-from incidents.statements.joint_sections import Drafted
+from incidents.statements.joint_sections import DraftedSection
 from incidents.statements.measure_notes import DONE, measure_note
 from nerima_core.common.breach_rules import DATA_NAMES, NOTICE_ARTICLES, Law
 from nerima_core.common.publication import awaits_upload
@@ -49,7 +49,7 @@ Spec = Mapping[str, Any]
 Wording = Mapping[str, Any]
 
 
-def draft(facts: Facts, wording: Wording) -> list[Drafted]:
+def draft(facts: Facts, wording: Wording) -> list[DraftedSection]:
     """The sections of a sheet, as its layout lists them; one without facts has the layout's own words."""
     found = []
     for spec in wording["sections"]:
@@ -57,7 +57,7 @@ def draft(facts: Facts, wording: Wording) -> list[Drafted]:
         is_item = spec["style"] != "head" and (spec.get("number", True) or spec["key"] in DETAILS)
         if not text and is_item and spec["heading"] and facts.incident.status == IncidentStatus.CANCELLED:
             text = WITHDRAWN
-        found.append(Drafted(spec["key"], _named(spec["heading"], facts.law), spec["style"], text))
+        found.append(DraftedSection(spec["key"], _named(spec["heading"], facts.law), spec["style"], text))
     return found
 
 
@@ -146,7 +146,7 @@ def _person_response(facts: Facts, spec: Spec, wording: Wording) -> str:
     if incident.notice_exemption == NoticeExemption.DIFFICULT or (incident.notice_exemption and facts.law == Law.ACT):
         number = f"{incident.exempt_persons:,}名：" if incident.exempt_persons else ""
         lines += [number + _exemption(facts), incident.substitute_measure]
-        if facts.is_substitute_done and not substitute_notices.is_in_doubt(incident):
+        if facts.is_substitute_done and not substitute_notices.substitute_may_have_lapsed(incident):
             lines[-1] += DONE
     return "\n".join(filter(None, lines))
 

@@ -47,7 +47,7 @@ def contact_on(contact: str, day: date) -> str:
     return re.sub(rf"(旧\W?)?({names})", lambda found: present.get("".join(found[0].split())) or found[0], contact)
 
 
-def contact_unit(departments: Sequence[str]) -> str:
+def first_non_school(departments: Sequence[str]) -> str:
     """Return the first department name that is not a school's, or "" if there is none.
 
     A school's name and telephone number would reveal whose pupils are affected.
@@ -63,12 +63,12 @@ def last_mail_address() -> str:
     reports = Statement.objects.issued().filter(kind__in=LEAK_REPORTS)
     sections = StatementSection.objects.filter(statement__in=reports, key="contact", is_removed=False)
     last = sections.order_by("-statement").first()
-    if last is None or leavers_in(last.text):
+    if last is None or former_staff_in(last.text):
         return ""
     return str(dict(_PERSONAL_LINE.findall(last.text)).get("メール", ""))
 
 
-def leavers_in(contact: str) -> list[str]:
+def former_staff_in(contact: str) -> list[str]:
     """Return the names of the privacy office's former staff who appear in a report's contact details.
 
     A full name matches, and so does a family name that no current staff member shares.
@@ -84,9 +84,9 @@ def leavers_in(contact: str) -> list[str]:
     ]
 
 
-def without_leavers(contact: str) -> str:
+def without_former_staff(contact: str) -> str:
     """Replace the contact's name and email address with placeholders if it names someone who has left the office."""
-    return _PERSONAL_LINE.sub(rf"\1　{TO_FILL}", contact) if leavers_in(contact) else contact
+    return _PERSONAL_LINE.sub(rf"\1　{TO_FILL}", contact) if former_staff_in(contact) else contact
 
 
 @request_cached

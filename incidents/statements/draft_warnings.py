@@ -6,14 +6,14 @@ from collections.abc import Iterator, Sequence
 from incidents.models import Channel, Statement, StatementKind, StatementSection
 from incidents.models.quantities import total_persons
 from incidents.models.statements import OWN_WORDS
-from incidents.rereading.paper_marks import marks_of
+from incidents.rereading.paper_marks import outdated_sections
 from incidents.statements.changes import day_at_issue
 from incidents.statements.checks import sections_to_edit
 from incidents.statements.completeness import states_a_fact
-from incidents.statements.contacts import leavers_in
+from incidents.statements.contacts import former_staff_in
 from incidents.statements.facts import facts_of
 from incidents.statements.form_items import likely_names
-from incidents.statements.report_contacts import is_left_report
+from incidents.statements.report_contacts import was_sent_before_entry
 from nerima_core.dispatches.papers import PaperStatus
 
 _CIRCUMSTANCES = re.compile("滞納|差押|生活保護|虐待")
@@ -85,10 +85,10 @@ def _about_outdated_texts(paper: Statement) -> Iterator[str]:
 
     Confirmed texts are included, because the approver should know that they were kept on purpose.
     """
-    marks = marks_of(paper, with_ticked=True)
-    if not marks or (paper.pk and is_left_report(paper)):
+    marks = outdated_sections(paper, with_ticked=True)
+    if not marks or (paper.pk and was_sent_before_entry(paper)):
         return
-    unticked = {mark.key: mark for mark in marks_of(paper)}
+    unticked = {mark.key: mark for mark in outdated_sections(paper)}
     for mark in marks:
         if mark.key in unticked:
             yield f"{unticked[mark.key]}現在の事実と食い違う場合は、改めてください。"
@@ -102,5 +102,5 @@ def _about_names(report: Statement, sections: Sequence[StatementSection]) -> Ite
 
 
 def _about_contact(sections: Sequence[StatementSection]) -> Iterator[str]:
-    for name in leavers_in("".join(section.text for section in sections if section.key == "contact")):
+    for name in former_staff_in("".join(section.text for section in sections if section.key == "contact")):
         yield f"問合せ先の担当者（{name}）は、異動などで担当を外れています。担当者とメールを改めてください。"

@@ -11,11 +11,11 @@ from incidents.statements.report_contacts import owed_laws_of, report_contacts
 from nerima_core.common.breach_rules import Law
 from nerima_core.common.explicit_answers import question
 from nerima_core.common.wareki import format_date
-from nerima_core.dispatches.forms import left_fields
+from nerima_core.dispatches.forms import already_sent_fields
 from nerima_core.web.forms import StepForm
 
 
-class LeftReportForm(StepForm):
+class AlreadySentReportForm(StepForm):
     """The form for the law, date and means of a report that was already sent to the Commission.
 
     The page's `query` may give the law, and a contact whose date and means become the initial values.
@@ -28,7 +28,7 @@ class LeftReportForm(StepForm):
             duties = duties_of(incident, on)
             laws = owed_laws_of(incident, duties, kind) or duties.scope.laws
             self.fields["law"] = question("どの法律の報告ですか", [(law, Law(law).label) for law in laws])
-        self.fields |= left_fields(STATEMENTS.ways_of(Statement(kind=kind)))
+        self.fields |= already_sent_fields(STATEMENTS.ways_of(Statement(kind=kind)))
         for contact in report_contacts().filter(incident=incident):
             if str(contact.pk) == query.get("contact"):
                 self.initial["means"] = contact.means

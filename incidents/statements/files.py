@@ -20,7 +20,7 @@ def register_statement_files() -> None:
     purposes.register(purposes.Purpose(STATEMENT, "事故の書類", pdfs, LIMIT, _may_read, reach=Reach.GENERATED))
     purposes.register(
         purposes.Purpose(
-            NOTICE, "本人への通知", pdfs, LIMIT, _may_read, opens=issued_pdfs.unsealed, reach=Reach.GENERATED
+            NOTICE, "本人への通知", pdfs, LIMIT, _may_read, opens=issued_pdfs.decrypted_content, reach=Reach.GENERATED
         )
     )
 

@@ -29,7 +29,7 @@ from incidents.statements.date_wording import known_days, occurred_words
 from incidents.statements.facts import Facts
 from incidents.statements.internal_remarks import remarks_in
 from nerima_core.common import municipality
-from nerima_core.common.breach_rules import GUIDELINE, HEADS, LAWS_OF, NOTICE_ARTICLES, Law
+from nerima_core.common.breach_rules import GUIDELINE, LAWS_OF, NOTICE_ARTICLES, REPORT_CRITERIA, Law
 from nerima_core.common.regime import Body
 from nerima_core.common.request_cache import request_cached
 from nerima_core.common.wareki import format_date
@@ -107,7 +107,7 @@ def details_of(statement: Statement, facts: Facts) -> dict[str, str]:
         LAW: GUIDELINE if by_guideline else citations.in_full(str(Law(statement.law).label)),
         "report_type": _report_type(statement.kind, earlier),
         "reporter": f"{organ_name(sender(statement))}\n所在地　{ours.address or TO_FILL}{_facilities(statement)}",
-        "heads": citations.heads_in_full(heads) or _no_head(incident, statement.law, is_open=is_open),
+        "heads": citations.criteria_in_full(heads) or _no_head(incident, statement.law, is_open=is_open),
         "occurred": occurred_words(incident),
         "discovered": _discovered(incident),
         "finder": incident.finder,
@@ -156,13 +156,13 @@ def _facilities(statement: Statement) -> str:
 
 def _issued_before(statement: Statement) -> list[Statement]:
     """Return the incident's other documents that had been sent by the statement's date, oldest first."""
-    others = [row for row in _left_by(statement.incident, statement.paper_day) if row.pk != statement.pk]
+    others = [row for row in _sent_by(statement.incident, statement.paper_day) if row.pk != statement.pk]
     # Among documents issued on the same day, keep only those created before this one.
     return [row for row in others if not (row.issued_on == statement.issued_on and row.pk > statement.pk)]
 
 
 @request_cached
-def _left_by(incident: Incident, day: date) -> list[Statement]:
+def _sent_by(incident: Incident, day: date) -> list[Statement]:
     return list(incident.statements.as_of(day, with_cancelled=True))
 
 
@@ -206,7 +206,7 @@ def _report_type(kind: str, earlier: Sequence[Statement]) -> str:
 
 
 def _no_head(incident: Incident, law: str, *, is_open: bool) -> str:
-    rule = citations.in_full(next(head.article for head in HEADS if head.law == law)).rpartition("第")[0]
+    rule = citations.in_full(next(head.article for head in REPORT_CRITERIA if head.law == law)).rpartition("第")[0]
     if is_open:
         return f"報告対象事態（{rule}各号）への該当：未判定"
     if incident.is_all_clear:

@@ -155,7 +155,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
         self.gaps: dict[str, str] = {}  # by key, what stands in a section whose field is left empty
         first = set(self.fields) | self._ask_sections(sections, actor, is_headed=is_headed)
         self.reviewed = self._show_unreported(sections)
-        self.ask_marks(self.unknown)
+        self.add_investigated_checkboxes(self.unknown)
         first |= {*self.choice_names, *self.reviewed}
         if "text_secondary_damage" in self.needed and "secondary_damage" in self.fields:
             self.needed = self.needed - {"text_secondary_damage"} | {"secondary_damage"}
@@ -168,7 +168,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
         self.ask_item_change(statement.incident, "fact_data_items")
         is_withdrawal = statement.incident.status == IncidentStatus.CANCELLED
         if not is_withdrawal or any(row.follow_up_on for row in sections):
-            self.ask_open_items(statement.kind, sections)
+            self.add_open_item_fields(statement.kind, sections)
         asked = {name.removeprefix("text_") for name in self.fields if name.startswith("text_") or name == "persons"}
         answered = [row.key for row in sections if not (row.follow_up_on or row.key in asked)]
         self.SECTIONS = (
@@ -256,7 +256,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
     def _ask_persons(self) -> None:
         """The count goes to the incident as a number, and the paper prints it from there."""
         incident = self.statement.incident
-        self.ask_counts(incident.quantities.filter(is_removed=False))
+        self.add_count_fields(incident.quantities.filter(is_removed=False))
         if "text_persons" in self.needed:
             self.needed = self.needed - {"text_persons"} | {"persons"}
 

@@ -7,8 +7,8 @@ from django import forms
 from incidents.duties.forms.tellings import MOST_PERSONS
 from incidents.models import LEAK_REPORTS, Reach, Statement
 from incidents.statements.paper_kind import RECIPIENTS
-from incidents.statements.personal_name_check import doubtful_words
-from incidents.statements.recipients import notice_recipients, sequel_size
+from incidents.statements.personal_name_check import possible_names
+from incidents.statements.recipients import follow_up_recipient_count, notice_recipients
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.web.forms import TwoColumnLockForm
 
@@ -28,12 +28,12 @@ class IssueForm(TwoColumnLockForm):
         super().__init__(*args, **kwargs)
         self._sizes: dict[str, int] = {}
         if statement.kind in RECIPIENTS:
-            self._ask_about_telling(statement)
-        if statement.status == PaperStatus.DRAFT and (words := "」「".join(doubtful_words(statement))):
+            self._add_telling_fields(statement)
+        if statement.status == PaperStatus.DRAFT and (words := "」「".join(possible_names(statement))):
             label = f"「{words}」は、記載してよい（氏名や、伏せるべき名称ではない）"
             self.fields["names_checked"] = forms.BooleanField(label=label, required=False)
 
-    def _ask_about_telling(self, statement: Statement) -> None:
+    def _add_telling_fields(self, statement: Statement) -> None:
         self.fields["records_telling"] = forms.BooleanField(
             label="「報告・通知先」にも記録する",
             required=False,
@@ -42,9 +42,9 @@ class IssueForm(TwoColumnLockForm):
         )
         self.SECTIONS = (("報告・通知先への記録", ("records_telling",)),)
         if statement.kind not in LEAK_REPORTS:
-            self._ask_about_recipients(statement)
+            self._add_recipient_fields(statement)
 
-    def _ask_about_recipients(self, statement: Statement) -> None:
+    def _add_recipient_fields(self, statement: Statement) -> None:
         """Add the fields for which group of affected persons receives the notice, and how many.
 
         A choice may show its group's size, which is recorded unless the user enters another number.
@@ -63,7 +63,7 @@ class IssueForm(TwoColumnLockForm):
                 Reach.OWED: 0 if reach == Reach.ADDED else groups.owed or groups.excused,
                 Reach.ADDED: groups.owed_again,
                 Reach.RETURNED: groups.returned,
-                Reach.TOLD: sequel_size(statement.incident, groups),
+                Reach.TOLD: follow_up_recipient_count(statement.incident, groups),
             }
             labels = {key: f"{label}（{self._sizes[key]:,}人）" for key, label in labels.items() if self._sizes[key]}
             number = None

@@ -53,7 +53,7 @@ def hidden_from(actor: Actor) -> QuerySet[JointIncident]:
     return JointIncident.objects.exclude(incident__in=visible, statement__incident__in=visible)
 
 
-def readable(incident: Incident, actor: Actor) -> StatementQuerySet:
+def readable_statements(incident: Incident, actor: Actor) -> StatementQuerySet:
     """Return the statements about the incident that `actor` may read.
 
     An unissued joint press release is included only if `actor` may see all its incidents.

@@ -11,7 +11,7 @@ _FULL = str.maketrans("0123456789", "０１２３４５６７８９")
 
 
 @dataclass(frozen=True)
-class Drafted:
+class DraftedSection:
     """One generated section of a draft document, not yet saved."""
 
     key: str
@@ -25,32 +25,32 @@ def layout_key(key: str) -> str:
     return key.partition("-")[0]
 
 
-def one_after_another(
-    drafts: Sequence[Sequence[Drafted]], titles: Sequence[str], own_keys: Collection[str]
-) -> list[Drafted]:
+def merge_into_joint_release(
+    drafts: Sequence[Sequence[DraftedSection]], titles: Sequence[str], own_keys: Collection[str]
+) -> list[DraftedSection]:
     """Merge the sections of each incident's own press release into one joint release.
 
     `own_keys` are the sections that describe one incident, and are repeated for each. The others appear once.
     """
-    opening: list[Drafted] = []
-    ending: list[Drafted] = []
+    opening: list[DraftedSection] = []
+    ending: list[DraftedSection] = []
     shared = opening
     for versions in zip(*drafts, strict=True):
         key = versions[0].key
         if key == "overview":
             named = "、".join(f"「{title}」" for title in titles)
-            shared.append(Drafted("lead", "", Style.PROSE, f"このたび、{named}の{len(titles)}件がありました。"))
+            shared.append(DraftedSection("lead", "", Style.PROSE, f"このたび、{named}の{len(titles)}件がありました。"))
         elif key in own_keys:
             shared = ending
         else:
             shared.append(_shared(versions))
-    cases: list[Drafted] = []
+    cases: list[DraftedSection] = []
     for number, (draft, title) in enumerate(zip(drafts, titles, strict=True), 1):
         cases += _of_incident([section for section in draft if section.key in own_keys], number, title)
     return [*opening, *cases, *ending]
 
 
-def _of_incident(sections: Sequence[Drafted], number: int, title: str) -> Iterator[Drafted]:
+def _of_incident(sections: Sequence[DraftedSection], number: int, title: str) -> Iterator[DraftedSection]:
     for section in sections:
         if section.key == "overview":
             yield replace(section, key=f"{CASE}-{number}", heading=_label(number, title)[:120])
@@ -58,7 +58,7 @@ def _of_incident(sections: Sequence[Drafted], number: int, title: str) -> Iterat
             yield replace(section, key=f"{section.key}-{number}")
 
 
-def _shared(versions: Sequence[Drafted]) -> Drafted:
+def _shared(versions: Sequence[DraftedSection]) -> DraftedSection:
     """Merge the incidents' versions of a shared section: once if they are identical, else each labelled with its
     incident.
     """

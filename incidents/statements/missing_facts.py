@@ -14,7 +14,7 @@ from incidents.cases.services.measures import edit_measures
 from incidents.cases.services.reporting import edit_incident
 from incidents.models import Counted, Incident, IncidentStatus, Measure, Statement, StatementSection
 from incidents.models.statements import UNKNOWN_YET
-from incidents.rereading.services import reread_statement, ticked_sections
+from incidents.rereading.services import confirmed_section_keys, reread_statement
 from incidents.statements import completeness
 from incidents.statements.checks import drafted_now, known_day, require_known, sections_to_edit, wording_of
 from incidents.statements.facts import facts_of
@@ -80,7 +80,7 @@ def _is_gap(text: str) -> bool:
     return not text or has_blank(text) or UNKNOWN_YET in text
 
 
-def typed_facts(statement: Statement, texts: Mapping[str, str], secondary_damage: str = "") -> dict[str, str]:
+def entered_facts(statement: Statement, texts: Mapping[str, str], secondary_damage: str = "") -> dict[str, str]:
     """Return the entries of `texts`, by section key, that state a fact which the incident still lacks."""
     told = {key: text for key, text in texts.items() if completeness.states_a_fact(text)}
     if secondary_damage:
@@ -89,7 +89,7 @@ def typed_facts(statement: Statement, texts: Mapping[str, str], secondary_damage
 
 
 def columns_of(facts: Mapping[str, str], secondary_damage: str) -> dict[str, object]:
-    """Convert the result of `typed_facts` into a dict of incident field values."""
+    """Convert the result of `entered_facts` into a dict of incident field values."""
     values: dict[str, object] = {name: facts[key] for key, name in COLUMNS.items() if key in facts}
     if "secondary_damage" in facts:
         values |= {"secondary_damage": secondary_damage, "secondary_damage_note": facts["secondary_damage"]}
@@ -140,7 +140,7 @@ def complete_statement(
     the hash of the outdated-text warnings that the user confirmed.
     """
     rules.require(actor, "complete_statement", statement.incident)
-    ticked = ticked_sections(statement, reread)
+    ticked = confirmed_section_keys(statement, reread)
     headings = {section.key: section.heading for section in sections_to_edit(statement)}
     words = {key: Words(headings[key], text) for key, text in texts.items() if key in headings}
     row = edit_statement(
@@ -206,7 +206,7 @@ def store_facts(
     """
     incident = row.incident = Incident.objects.select_for_update().get(pk=row.incident_id)
     left_open = set(row.sections.exclude(follow_up_on=None).values_list("key", flat=True))
-    facts = {key: text for key, text in typed_facts(row, texts, secondary_damage).items() if key not in left_open}
+    facts = {key: text for key, text in entered_facts(row, texts, secondary_damage).items() if key not in left_open}
     columns = {**(values or {}), **columns_of(facts, secondary_damage)}
     if "discovered" in facts:
         columns["noticed_on"] = _noticed_on(incident, facts["discovered"], on)

@@ -45,7 +45,7 @@ def erase(incident: int, on: date, actor: Actor) -> int:
     return Statement.objects.filter(incident=incident).exclude(sealed="").count() + sections.count()
 
 
-def sealed_files(incident: int) -> QuerySet[StoredFile]:
+def encrypted_files(incident: int) -> QuerySet[StoredFile]:
     """Return the incident's encrypted notice PDFs, which `erase` will destroy."""
     notices = Statement.objects.filter(incident=incident, key__isnull=False)
     return StoredFile.objects.filter(pk__in=notices.values("file"), discarded_at=None)

@@ -20,7 +20,7 @@ DAY = "follow_up_on"
 class OpenItemsForm(TwoColumnForm):
     """A base form for an incident's documents, which lets a final report (確報) mark items as still unknown."""
 
-    def ask_open_items(self, kind: str, sections: Iterable[StatementSection]) -> None:
+    def add_open_item_fields(self, kind: str, sections: Iterable[StatementSection]) -> None:
         """Add a "still unknown" checkbox for each eligible section of a final report, and a field for the follow-up
         date.
 

@@ -23,7 +23,7 @@ from incidents.statements.checks import finished_page, known_day
 from incidents.statements.draft_warnings import cautions_of
 from incidents.statements.joint_releases import incidents_of
 from incidents.statements.recipients import notice_recipients
-from incidents.statements.report_contacts import contact_for, is_left_report
+from incidents.statements.report_contacts import contact_for, was_sent_before_entry
 from nerima_core.common.request_cache import request_cached
 from nerima_core.common.wareki import BLANK, PartialDate
 from nerima_core.dispatches.kinds import Description, LayoutUse, Options, PaperKind
@@ -58,7 +58,7 @@ def stored_statement(key: int) -> Statement:
     return Statement.objects.get(pk=key)
 
 
-class Statements(PaperKind):
+class StatementPaperKind(PaperKind):
     code, label, model = Statement.PAPER_KIND, "事故の書類", Statement
     action, route, read_action = "issue_statement", "view_statement", "view_statement"
     print_route = "print_statement"
@@ -97,7 +97,7 @@ class Statements(PaperKind):
         if row.law:
             services.take_facts(row, actor)
         else:
-            outward.remake(row, actor)
+            outward.regenerate_draft(row, actor)
 
     def refresh_url(self, row: Model, dispatch: Dispatch) -> str:
         return reverse("redraft_section", args=[vars(row)["incident_id"], row.pk])
@@ -145,23 +145,25 @@ class Statements(PaperKind):
         A prompt report (速報) may, and so may a final report (確報) that was already sent, which can only be approved
         afterwards.
         """
-        return bool(row.kind == StatementKind.PROMPT or (row.kind == StatementKind.FINAL and is_left_report(row)))
+        return bool(
+            row.kind == StatementKind.PROMPT or (row.kind == StatementKind.FINAL and was_sent_before_entry(row))
+        )
 
     def ways_of(self, row: Any) -> Sequence[str]:
         return _WAYS.get(row.kind, self.ways)
 
-    def follow_sending(self, row: Any, dispatch: Dispatch, before: date | None, on: date, actor: Actor) -> None:
+    def on_sending_changed(self, row: Any, dispatch: Dispatch, before: date | None, on: date, actor: Actor) -> None:
         incident = Incident.objects.select_for_update().get(pk=row.incident_id)
         action = self.action if before is None and dispatch.sent_on == dispatch.issued_on else "record_sending"
         if row.kind in LEAK_REPORTS:
             _note_first_report(incident, before, actor)
         if row.kind in RECIPIENTS and (dispatch.options.get("records_telling") or "telling" in dispatch.options):
             _note_telling(row, dispatch, actor, action)
-        if dispatch.options.get("publishes") and dispatch.counts_from:
-            publish_announced(row, announced_on=dispatch.counts_from, on=on, actor=actor)
-        if dispatch.options.get("posts") and dispatch.counts_from and before is None:
+        if dispatch.options.get("publishes") and dispatch.effective_sent_on:
+            publish_announced(row, announced_on=dispatch.effective_sent_on, on=on, actor=actor)
+        if dispatch.options.get("posts") and dispatch.effective_sent_on and before is None:
             post_announced(row, on=on, actor=actor)
-        if not dispatch.counts_from:
+        if not dispatch.effective_sent_on:
             take_down_outdated(
                 Statement.objects.filter(pk=row.pk), reason="書類の取消し、返戻または送付の取消し", actor=actor
             )
@@ -222,7 +224,7 @@ def _note_telling(row: Any, dispatch: Dispatch, actor: Actor, action: str) -> No
     The row is removed if the sending no longer counts.
     """
     telling: Any = Telling.objects.in_use().filter(pk=dispatch.options.get("telling") or 0).first()
-    if (day := dispatch.counts_from) is None:
+    if (day := dispatch.effective_sent_on) is None:
         if telling is not None:
             telling.is_removed = True
             telling.save_as(actor, action="remove_telling", reason="書類の送付の取消し")
@@ -243,4 +245,4 @@ def _note_telling(row: Any, dispatch: Dispatch, actor: Actor, action: str) -> No
         dispatch.save_as(actor, action=action)
 
 
-STATEMENTS = Statements()
+STATEMENTS = StatementPaperKind()

@@ -23,9 +23,9 @@ class LooksLikeName(DomainError):
         )
 
 
-def doubtful_words(paper: Statement) -> list[str]:
+def possible_names(paper: Statement) -> list[str]:
     """Return the document's words that may be names. The office must confirm that they are not."""
-    places = _places(paper)
+    places = _texts_to_check(paper)
     cleared = _cleared(paper)
     likely = [name for _place, text in places for name in find_names(text)] if paper.account_version_id else []
     likely += form_items.likely_names(paper, paper.sections.all()) if paper.law else []
@@ -37,8 +37,8 @@ def require_no_names(paper: Statement, *, names_checked: bool) -> None:
 
     Raises LooksLikeName if it has words that may be names and `names_checked` is false.
     """
-    doubtful = doubtful_words(paper)
-    require_no_staff_names(_places(paper), [*_cleared(paper), *doubtful])
+    doubtful = possible_names(paper)
+    require_no_staff_names(_texts_to_check(paper), [*_cleared(paper), *doubtful])
     if doubtful and not names_checked:
         raise LooksLikeName(doubtful)
 
@@ -47,7 +47,7 @@ def _cleared(paper: Statement) -> list[str]:
     return [word for version in versions_of(paper) for word in PublicExplanation.of(version).no_names]
 
 
-def _places(paper: Statement) -> list[tuple[str, str]]:
+def _texts_to_check(paper: Statement) -> list[tuple[str, str]]:
     """Return the document's texts to check for names, as (location label, text) pairs.
 
     A statutory report's signer and contact section are skipped: the signing head is named, and the Commission requires

@@ -4,7 +4,7 @@ from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from incidents.duties.facts import persons_of
-from incidents.duties.notice_groups import Groups
+from incidents.duties.notice_groups import NoticeGroups
 from incidents.duties.standing import duties_of
 from incidents.follow_up_notices.follow_up_texts import sequel_readers
 from incidents.follow_up_notices.sent_notices import logs_of
@@ -16,7 +16,7 @@ from nerima_core.dispatches.models import Dispatch
 from nerima_core.dispatches.services.locks import dispatch_for_draft
 
 
-def notice_recipients(statement: Statement) -> tuple[Groups, str, int | None]:
+def notice_recipients(statement: Statement) -> tuple[NoticeGroups, str, int | None]:
     """Return the groups of affected persons, the group to suggest for this notice, and that group's size.
 
     The size is None unless the count of persons is exact. A corrected notice gets no suggested group, and the size of
@@ -30,13 +30,13 @@ def notice_recipients(statement: Statement) -> tuple[Groups, str, int | None]:
     if groups.owed and groups.owed == groups.owed_again and counted and counted.certainty != Certainty.AT_LEAST:
         reach = Reach.ADDED
     if reach == Reach.TOLD:
-        number = sequel_size(statement.incident, groups)
+        number = follow_up_recipient_count(statement.incident, groups)
     if replaced := _replaced(statement):  # a correction goes to the original's recipients
         return groups, "", replaced.options.get("persons")
     return groups, reach, number if counted and counted.certainty == Certainty.EXACT else None
 
 
-def sequel_size(incident: Incident, groups: Groups) -> int:
+def follow_up_recipient_count(incident: Incident, groups: NoticeGroups) -> int:
     """Count the notified persons who should get a follow-up notice; all of them if an earlier notice has no count."""
     log = logs_of((incident.pk,))[incident.pk]
     sizes = [size for _, size in sequel_readers(log, incident)]
@@ -46,7 +46,7 @@ def sequel_size(incident: Incident, groups: Groups) -> int:
     return min(sum(sizes), most) if sizes and all(sizes) else most
 
 
-def addressed_by(notice: Statement, recipients: int | None, reach: str) -> dict[str, object]:
+def notice_coverage(notice: Statement, recipients: int | None, reach: str) -> dict[str, object]:
     """Return the notice's `coverage` value: the recipient group and their number, which is None if it goes to all."""
     counted = persons_of(notice.incident.quantities.filter(is_removed=False))
     reach = _checked_reach(notice, reach, recipients)

@@ -1,7 +1,7 @@
 """Finds logged contacts that mention a prompt (速報) or final (確報) report for which no document is stored.
 
-Such a contact does not fulfil the duty to report. It leads the office to `backdated_drafts.begin_left_report`, and then
-becomes that report's entry in the contact log.
+Such a contact does not fulfil the duty to report. It leads the office to `backdated_drafts.draft_already_sent_report`,
+and then becomes that report's entry in the contact log.
 """
 
 from datetime import date
@@ -14,7 +14,7 @@ from incidents.duties.standing import Duties
 from incidents.follow_up_notices.updates import paper_updates
 from incidents.models import LEAK_REPORTS, Incident, Statement, StatementKind, Telling
 from incidents.models.tellings import ReportKind
-from incidents.statements.changes import has_left
+from incidents.statements.changes import was_already_sent
 from nerima_core.common.breach_rules import Law
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.models import Dispatch
@@ -79,14 +79,14 @@ def contact_for(report: Statement, day: date, *, is_left: bool = False) -> Telli
     return unentered[0] if len(unentered) == 1 else None
 
 
-def is_left_report(report: Statement) -> bool:
+def was_sent_before_entry(report: Statement) -> bool:
     """Return whether the office has marked the report as sent before it was entered in this system."""
     if report.status == PaperStatus.DRAFT:
-        return has_left(report, dispatch_for_draft(kinds.get(report.PAPER_KIND), report))
-    return any(has_left(report, dispatch) for dispatch in Dispatch.objects.of(report.PAPER_KIND, report.pk))
+        return was_already_sent(report, dispatch_for_draft(kinds.get(report.PAPER_KIND), report))
+    return any(was_already_sent(report, dispatch) for dispatch in Dispatch.objects.of(report.PAPER_KIND, report.pk))
 
 
-def departure_options(report: Statement, particulars: IssueDetails) -> dict[str, object]:
+def already_sent_options(report: Statement, particulars: IssueDetails) -> dict[str, object]:
     """Return the Dispatch options for a leak report entered as already sent: its sending date and matching contact."""
     day = particulars.sent_on
     if report.kind not in LEAK_REPORTS or day is None:

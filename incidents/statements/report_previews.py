@@ -11,15 +11,15 @@ from incidents.statements.checks import drafted_from, sections_to_edit, wording_
 from incidents.statements.facts import Facts, facts_of
 from incidents.statements.missing_facts import (
     columns_of,
+    entered_facts,
     event_lines,
     measure_lines,
-    typed_facts,
 )
-from incidents.statements.text_merge import refreshed
+from incidents.statements.text_merge import refreshed_text
 from incidents.timeline.printed_rows import Entry, in_order
 
 
-def completed(statement: Statement, typed: Mapping[str, Any]) -> tuple[Statement, list[StatementSection]]:
+def preview_with_input(statement: Statement, typed: Mapping[str, Any]) -> tuple[Statement, list[StatementSection]]:
     """Return unsaved copies of the report and its sections with the form input `typed` applied.
 
     The result matches what `complete_statement` would save.
@@ -27,7 +27,7 @@ def completed(statement: Statement, typed: Mapping[str, Any]) -> tuple[Statement
     texts = typed.get("texts", {})
     damage = typed.get("secondary_damage", "")
     days = typed.get("follow_ups", {})
-    told = {key: text for key, text in typed_facts(statement, texts, damage).items() if not days.get(key)}
+    told = {key: text for key, text in entered_facts(statement, texts, damage).items() if not days.get(key)}
     row = copy(statement)
     for name in typed.keys() & {"number", "seal", "issuer", "title"}:
         setattr(row, name, typed[name])
@@ -45,7 +45,7 @@ def completed(statement: Statement, typed: Mapping[str, Any]) -> tuple[Statement
         section.follow_up_on = follow_up_on
         if now.get(key, section.drafted) != section.drafted:
             is_typed_fact = key in told or (key == "persons" and typed.get("counts"))
-            section.text = now[key] if is_typed_fact else refreshed(section, now[key])
+            section.text = now[key] if is_typed_fact else refreshed_text(section, now[key])
     return row, sections
 
 

@@ -12,7 +12,7 @@ from django.db.models import Model
 
 from incidents.cases.services.numbering import receipt_number_of
 from incidents.external_documents import drafts
-from incidents.external_documents.composition import ANNOUNCED, announced_on, is_part
+from incidents.external_documents.composition import ANNOUNCED, announced_on, is_explanation_section
 from incidents.follow_up_notices import follow_up_texts
 from incidents.follow_up_notices.services import record_paper
 from incidents.models import Incident, IncidentStatus, JointIncident, Statement, StatementKind, StatementSection
@@ -21,7 +21,7 @@ from incidents.publication.services.postings import take_down_outdated
 from incidents.publication.services.publishing import require_not_held
 from incidents.rereading.services import require_reread
 from incidents.statements import form_items
-from incidents.statements.changes import changes_of, facts_day, has_left, head_facts
+from incidents.statements.changes import changes_of, facts_day, head_facts, was_already_sent
 from incidents.statements.checks import (
     WrongPaperDay,
     behind_the_facts,
@@ -37,21 +37,21 @@ from incidents.statements.checks import (
     sections_to_edit,
     undecided_heads,
 )
-from incidents.statements.contacts import without_leavers
+from incidents.statements.contacts import without_former_staff
 from incidents.statements.files import NOTICE, STATEMENT
 from incidents.statements.joint_releases import incidents_of
 from incidents.statements.notice_keys import give_key
 from incidents.statements.personal_name_check import require_no_names
-from incidents.statements.recipients import addressed_by
-from incidents.statements.report_contacts import departure_options
+from incidents.statements.recipients import notice_coverage
+from incidents.statements.report_contacts import already_sent_options
 from incidents.statements.sheets import code_of
-from incidents.statements.text_merge import refreshed
+from incidents.statements.text_merge import refreshed_text
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.models import Dispatch
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services import approvals, issuance
-from nerima_core.dispatches.services.issuance import NO_PARTICULARS, IssueDetails
+from nerima_core.dispatches.services.issuance import NO_ISSUE_DETAILS, IssueDetails
 from nerima_core.dispatches.services.locks import dispatch_for_draft
 from nerima_core.files import issued_pdfs
 from nerima_core.files import services as files
@@ -83,7 +83,7 @@ def compose_statement(
         head = {fact.name: fact.value for fact in head_facts(row)}
     else:
         row.account_version = drafts.version_for(incident, kind)
-        head = drafts.head_of(row, drafts.subjects_of(row, [incident, *others]))
+        head = drafts.title_and_issuer(row, drafts.subjects_of(row, [incident, *others]))
     row.title, row.issuer = head["title"], head["issuer"]
     if follow_up_texts.is_interim(row):
         row.title = follow_up_texts.sequel_title(row.title)
@@ -133,7 +133,7 @@ def draft_statement(
         section.statement = row  # it has its key only now
         section.position = place
         save_section(section, actor, "draft_statement")
-    approvals.note_facts(row.PAPER_KIND, row, actor=actor, action="draft_statement")
+    approvals.store_fact_snapshot(row.PAPER_KIND, row, actor=actor, action="draft_statement")
     return row
 
 
@@ -186,7 +186,7 @@ def edit_statement(
     redate(row, actor, "edit_statement")
     approvals.void(Statement.PAPER_KIND, row, actor=actor, action="edit_statement")
     if is_current:  # the issuer of the new day is no changed fact
-        approvals.note_facts(row.PAPER_KIND, row, actor=actor, action="edit_statement")
+        approvals.store_fact_snapshot(row.PAPER_KIND, row, actor=actor, action="edit_statement")
     return row
 
 
@@ -194,7 +194,11 @@ def _require_account_kept(row: Statement, title: str, words: Mapping[str, Words]
     """A name that is taken out of a release must be gone from the public page too, so only a letter rewords a part."""
     if row.law or row.kind == StatementKind.NOTICE:
         return
-    parts = [section for section in drafts.standing_sections(row) if is_part(section.key) and section.key in words]
+    parts = [
+        section
+        for section in drafts.active_sections(row)
+        if is_explanation_section(section.key) and section.key in words
+    ]
     if title != row.title or any(words[section.key].text != section.text for section in parts):
         raise DomainError("この書類では、対外説明の文は言い換えられません。対外説明を改めて、確定してください。")
 
@@ -219,7 +223,7 @@ def refresh_statement(statement: Statement, *, on: date, actor: Actor) -> Statem
     """`refresh_dispatch`, also for a draft of an earlier release, which has no Dispatch. Raises NoLongerDraft."""
     row = locked_draft(statement, actor, "redraft_section")
     if not _dispatch(row).pk:
-        approvals.note_facts(row.PAPER_KIND, row, actor=actor, action="refresh_dispatch")
+        approvals.store_fact_snapshot(row.PAPER_KIND, row, actor=actor, action="refresh_dispatch")
     approvals.refresh_dispatch(_dispatch(row), on=on, actor=actor)
     return locked_draft(row, actor, "redraft_section")
 
@@ -243,7 +247,7 @@ def take_facts(statement: Statement, actor: Actor) -> None:
     row.store_as(actor, action="refresh_dispatch")
     for section in behind_the_facts(row):
         now = vars(section)["now"]
-        section.text, section.drafted = refreshed(section, now), now
+        section.text, section.drafted = refreshed_text(section, now), now
         save_section(section, actor, "refresh_dispatch")
 
 
@@ -273,7 +277,7 @@ def issue_statement(
     allow_missing: bool = False,
     records_telling: bool = False,
     persons: int | None = None,
-    particulars: IssueDetails = NO_PARTICULARS,
+    particulars: IssueDetails = NO_ISSUE_DETAILS,
     reach: str = "",
     publishes: bool = False,
     posts: bool = False,
@@ -291,13 +295,13 @@ def issue_statement(
     _require_fit(row, on, names_checked=names_checked, is_new=particulars.sent_on is None)
     if particulars.sent_on is None:
         require_reread(row)
-    if row.account_version_id and not has_left(row, _dispatch(row)):  # a later version may read the same
+    if row.account_version_id and not was_already_sent(row, _dispatch(row)):  # a later version may read the same
         take_versions(row, actor, "issue_statement")
     _require_nothing_later(row, particulars.sent_on, on)
     if row.kind == StatementKind.NOTICE:
-        row.coverage = addressed_by(row, persons, reach)
+        row.coverage = notice_coverage(row, persons, reach)
     issued_on = particulars.sent_on or on
-    departure = departure_options(row, particulars)
+    departure = already_sent_options(row, particulars)
     with issuance.issue(row.PAPER_KIND, row, on=on, actor=actor, particulars=particulars) as dispatch:
         dispatch.options = {"records_telling": records_telling, "persons": persons, **departure}
         if publishes:  # its sending then records the day of publication too
@@ -313,7 +317,7 @@ def issue_statement(
         if row.key is None:
             row.file = files.store(f"{row.outside_name}.pdf", pdf, actor=actor, purpose=STATEMENT)
         else:
-            row.file = issued_pdfs.keep_sealed(code_of(row), row, pdf, key=row.key, purpose=NOTICE, actor=actor)
+            row.file = issued_pdfs.keep_encrypted(code_of(row), row, pdf, key=row.key, purpose=NOTICE, actor=actor)
         row.store_as(actor, action="issue_statement")
         record_paper(row, actor=actor)
     if dispatch.replaces:
@@ -332,7 +336,7 @@ def require_ready(statement: Statement, on: date, actor: Actor) -> None:
     day = max(on, statement.paper_day)
     row = locked_draft(statement, actor, "issue_statement")
     _require_fit(row, day, names_checked=True, is_new=True)
-    if not has_left(row, _dispatch(row)):
+    if not was_already_sent(row, _dispatch(row)):
         require_reread(row)
 
 
@@ -397,7 +401,7 @@ def draft_correction(old: Statement, sentence: str, on: date, actor: Actor) -> S
     for place, section in enumerate([*opening, *copied]):
         words = {name: getattr(section, name) for name in _COPIED}
         if section.key == "contact":
-            words["text"] = without_leavers(section.text)
+            words["text"] = without_former_staff(section.text)
         StatementSection(statement=row, position=place, **words).save_as(actor, action="draft_statement")
     inherit_facts(Statement.PAPER_KIND, old, row, actor)
     return row
@@ -405,7 +409,7 @@ def draft_correction(old: Statement, sentence: str, on: date, actor: Actor) -> S
 
 def inherit_facts(kind: str, old: Model, new: Model, actor: Actor) -> None:
     """A correction has the words of `old`, so it is made from what that was made from."""
-    approvals.note_facts(kind, new, actor=actor, action="correct_dispatch")
+    approvals.store_fact_snapshot(kind, new, actor=actor, action="correct_dispatch")
     dispatch, before = dispatch_for_draft(kinds.get(kind), new), Dispatch.objects.of(kind, old.pk).first()
     if before and before.made_from and before.key_id == dispatch.key_id:
         dispatch.made_from = before.made_from

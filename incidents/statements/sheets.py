@@ -22,7 +22,7 @@ from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.files import issued_pdfs
 from nerima_core.printing.letterhead import NO_SEAL, Letterhead
 from nerima_core.printing.prose.paste_cleanup import clean
-from nerima_core.printing.prose.typesetting import TypesetBlock, pieces
+from nerima_core.printing.prose.typesetting import TypesetBlock, typeset_blocks
 from nerima_core.printing.sheets import Sheet, register
 
 TEMPLATE = "incidents/_sheet_statement.html"
@@ -129,7 +129,7 @@ def _sections(given: Iterable[Mapping[str, str]], wording: Mapping[str, Any]) ->
                 "key": one["key"],
                 "heading": heading,
                 "rows": printed_rows.read(one["text"]) if is_table else [],
-                "pieces": [] if is_table else [_as_sentence(piece) for piece in pieces(clean(one["text"]))],
+                "pieces": [] if is_table else [_as_sentence(piece) for piece in typeset_blocks(clean(one["text"]))],
             }
         )
     return found

@@ -8,23 +8,23 @@ from incidents.statements.form_items import PUBLICATIONS, REPORT_TYPES, WITHDRAW
 from nerima_core.printing.prose.placeholders import TO_FILL, has_blank
 
 CONFLICT = f"{TO_FILL}つぎの変更を本文に反映して、この行を削除してください："
-_DEPARTMENTS_WORDS = (
+_DEPARTMENT_SECTION_KEYS = (
     "overview", "data_items", "cause", "secondary_damage", "person_response", "measures", "other", "finder", "media",
     "contractor", "events",
 )  # fmt: skip
 
 
-def as_last_reworded(report: Statement, sections: list[StatementSection]) -> list[StatementSection]:
+def carry_over_edits(report: Statement, sections: list[StatementSection]) -> list[StatementSection]:
     """Apply the office's edits of the previous report to a new report's sections, so that a removed name stays out."""
-    earlier = {row.key: row for row in last_reported(report) if row.key in _DEPARTMENTS_WORDS}
+    earlier = {row.key: row for row in last_reported(report) if row.key in _DEPARTMENT_SECTION_KEYS}
     for section in sections:
         last = earlier.get(section.key)
         if last and last.text != last.drafted and states_a_fact(last.drafted) and section.text != WITHDRAWN:
-            section.text = refreshed(last, section.text)
+            section.text = refreshed_text(last, section.text)
     return sections
 
 
-def refreshed(section: StatementSection, now: str) -> str:
+def refreshed_text(section: StatementSection, now: str) -> str:
     """Return the section's text, updated with the newly generated text `now`.
 
     A placeholder such as 「なし」 (none), 「不明」 (unknown) or a preset choice is replaced entirely. Other edits are
@@ -32,10 +32,10 @@ def refreshed(section: StatementSection, now: str) -> str:
     """
     is_chosen = any(section.text in texts for texts in (PUBLICATIONS, *REPORT_TYPES.values()))
     is_stopgap = is_chosen or section.follow_up_on or not (states_a_fact(section.text) or has_blank(section.text))
-    return now if is_stopgap else merged(section.drafted, section.text, now)
+    return now if is_stopgap else merge_text(section.drafted, section.text, now)
 
 
-def merged(drafted: str, typed: str, now: str) -> str:
+def merge_text(drafted: str, typed: str, now: str) -> str:
     """Apply the line changes between the generated texts `drafted` and `now` to the user's text `typed`.
 
     If the user has rewritten a changed line, their text is kept and a conflict marker is appended, which blocks

@@ -10,10 +10,10 @@ from django.urls import reverse
 
 from incidents.cases.views.answering import LIST_PAGE, find_incident
 from incidents.models import Statement, StatementKind
-from incidents.statements.changes import has_left
+from incidents.statements.changes import was_already_sent
 from incidents.statements.checks import missing_parts
 from incidents.statements.draft_warnings import cautions_of
-from incidents.statements.joint_releases import readable
+from incidents.statements.joint_releases import readable_statements
 from incidents.statements.paper_kind import STATEMENTS
 from nerima_core.dispatches.numbers import show_last_number
 from nerima_core.dispatches.services.approvals import ApprovalState
@@ -30,7 +30,7 @@ _PAST_DAY = (
 
 def find_statement(request: HttpRequest, action: str, pk: int, number: int) -> Statement:
     incident = find_incident(request, action, pk)
-    papers = readable(incident, cast(User, request.user))
+    papers = readable_statements(incident, cast(User, request.user))
     rows = papers.with_dispatch().select_related("file", "key").prefetch_related("sections")
     statement: Statement = get_object_or_404(rows, pk=number)
     if statement.is_destroyed:  # type: ignore[attr-defined]  # an annotation
@@ -75,7 +75,7 @@ class DraftEditor[Form: BaseForm](StatementView, ServiceFormView):
         show_last_number(form, "number", STATEMENTS, self.object)
         return form
 
-    def refuse_past_day(self, form: Form) -> None:
+    def reject_past_date(self, form: Form) -> None:
         """Add a form error if the document's date was changed to a past day.
 
         Issuing would silently replace such a date with the day of issue.
@@ -90,7 +90,7 @@ class DraftEditor[Form: BaseForm](StatementView, ServiceFormView):
 
     @property
     def has_left(self) -> bool:
-        return self.standing is not None and has_left(self.object, self.standing.dispatch)
+        return self.standing is not None and was_already_sent(self.object, self.standing.dispatch)
 
     def page_context(self, form: Form) -> dict[str, Any]:
         form.is_valid()

@@ -24,11 +24,11 @@ from incidents.public_explanation.status import AccountNotReady
 from incidents.public_explanation.versions import OUTWARD_KINDS
 from incidents.publication.postings import is_postable, possible_names
 from incidents.publication.services.publishing import published_with
-from incidents.rereading.forms import REREAD, ask_to_reread
-from incidents.rereading.paper_marks import marks_of
-from incidents.rereading.services import OutdatedTexts, reread_statement, ticked_sections
+from incidents.rereading.forms import REREAD, add_reread_checkbox
+from incidents.rereading.paper_marks import outdated_sections
+from incidents.rereading.services import OutdatedTexts, confirmed_section_keys, reread_statement
 from incidents.statements import backdated_drafts, completeness, form_items, services
-from incidents.statements.changes import changes_of, has_left
+from incidents.statements.changes import changes_of, was_already_sent
 from incidents.statements.checks import (
     NotJoinable,
     finished_page,
@@ -37,21 +37,21 @@ from incidents.statements.checks import (
     undecided_heads,
 )
 from incidents.statements.draft_warnings import cautions_of
-from incidents.statements.external_report_form import LeftReportForm
+from incidents.statements.external_report_form import AlreadySentReportForm
 from incidents.statements.forms import CompleteStatementForm, DraftStatementForm
 from incidents.statements.issue_form import IssueForm
 from incidents.statements.joint_releases import incidents_of
 from incidents.statements.missing_facts import complete_statement, unlisted_measures, write_statement
 from incidents.statements.paper_kind import CANCELLED, STATEMENTS
 from incidents.statements.personal_name_check import LooksLikeName
-from incidents.statements.report_previews import completed
+from incidents.statements.report_previews import preview_with_input
 from incidents.statements.sheets import code_of
 from incidents.statements.view_helpers import DraftEditor, StatementView, find_statement
 from nerima_core.common.explicit_answers import yes_or_no
 from nerima_core.common.request_cache import with_request_cache
 from nerima_core.common.views import htmx_redirect
 from nerima_core.dispatches.case_page import CHANGE
-from nerima_core.dispatches.forms import ISSUING, LEFT
+from nerima_core.dispatches.forms import ALREADY_SENT, ISSUING
 from nerima_core.dispatches.models import Mode
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services.approvals import ApprovalState
@@ -60,7 +60,7 @@ from nerima_core.dispatches.views.mixins import IssueMixin, SubmitMixin
 from nerima_core.organization import rules
 from nerima_core.organization.municipality import organ_name
 from nerima_core.web.blockers import Blocker
-from nerima_core.web.error_handling import refuse_output
+from nerima_core.web.error_handling import redirect_if_facts_changed
 from nerima_core.web.forms import ReasonForm
 from nerima_core.web.service_views import ActionView, ServiceFormView
 from nerima_core.web.sheets import sheet_html, sheet_pdf
@@ -121,7 +121,7 @@ class DraftStatementView(IncidentFormView):
     def setup(self, request: HttpRequest, *args: Any, **kwargs: Any) -> None:
         """With `?issuing=left` it begins a 速報 or 確報 that was made elsewhere, by its day, way and law."""
         super().setup(request, *args, **kwargs)
-        if request.GET.get(ISSUING) == LEFT:
+        if request.GET.get(ISSUING) == ALREADY_SENT:
             self.is_left = True
             is_final = request.GET.get("kind") == StatementKind.FINAL
             self.left_kind = StatementKind.FINAL if is_final else StatementKind.PROMPT
@@ -135,12 +135,16 @@ class DraftStatementView(IncidentFormView):
         if not self.is_left:
             return super().get_form(form_class)
         data = self.request.POST if self.request.method == "POST" else None
-        return LeftReportForm(data, incident=self.object, kind=self.left_kind, query=self.request.GET, on=self.today)
+        return AlreadySentReportForm(
+            data, incident=self.object, kind=self.left_kind, query=self.request.GET, on=self.today
+        )
 
     def perform(self, form: Any) -> Any:
         if not self.is_left:
             return super().perform(form)
-        return backdated_drafts.begin_left_report(self.object, on=self.today, actor=self.user, **form.arguments())
+        return backdated_drafts.draft_already_sent_report(
+            self.object, on=self.today, actor=self.user, **form.arguments()
+        )
 
     def form_valid(self, form: Any) -> HttpResponse:
         kind = form.cleaned_data.get("kind", "")
@@ -207,7 +211,9 @@ def export_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse
 
 
 def _refusal(request: HttpRequest, statement: Statement) -> HttpResponse | None:
-    return refuse_output(request, ApprovalState.of(STATEMENTS, statement).changes, statement.get_absolute_url())
+    return redirect_if_facts_changed(
+        request, ApprovalState.of(STATEMENTS, statement).changes, statement.get_absolute_url()
+    )
 
 
 @require_GET
@@ -221,7 +227,9 @@ def copy_statement(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     standing = ApprovalState.of(STATEMENTS, statement)
     changes = standing.changes if is_draft else STATEMENTS.changes_since_issue(statement)
     items = [row for row in statement.sections.all() if row.heading and not (row.is_removed or row.is_left_out)]
-    must_reread = is_draft and not (changes or has_left(statement, standing.dispatch)) and marks_of(statement)
+    must_reread = (
+        is_draft and not (changes or was_already_sent(statement, standing.dispatch)) and outdated_sections(statement)
+    )
     context = {
         "incident": statement.incident,
         "statement": statement,
@@ -258,14 +266,14 @@ class CompleteStatementView(SubmitMixin, DraftEditor):
 
     def get_form(self, form_class: Any = None) -> Any:
         form = super().get_form(form_class)
-        ask_to_reread(form, [] if self.has_left else marks_of(self.object))
+        add_reread_checkbox(form, [] if self.has_left else outdated_sections(self.object))
         return form
 
     def validate(self, form: CompleteStatementForm) -> bool:
         """A paper that is submitted with gaps is refused whole, so that each is named beside its field."""
-        self.refuse_past_day(form)
+        self.reject_past_date(form)
         if form.is_valid() and SUBMIT in self.request.POST:
-            row, sections = completed(self.object, form.arguments())
+            row, sections = preview_with_input(self.object, form.arguments())
             row.pk = None  # as for a new paper, saving adds the sections that its layout has gained
             for part in completeness.missing_parts(row, sections, has_letterhead=has_letterhead(row)):
                 names = [name for name in (part.field.removeprefix("text_"), part.field) if name in form.fields]
@@ -280,7 +288,9 @@ class CompleteStatementView(SubmitMixin, DraftEditor):
         return write_statement(self.object, on=self.today, actor=self.user, **form.arguments())
 
     def preview(self, form: Any) -> str:
-        return finished_page(*completed(self.object, form.arguments() if form.is_bound else {"texts": form.proposed}))
+        return finished_page(
+            *preview_with_input(self.object, form.arguments() if form.is_bound else {"texts": form.proposed})
+        )
 
     def get_back_url(self) -> str:
         return self.object.incident.get_absolute_url()
@@ -322,7 +332,7 @@ class IssueStatementView(IssueMixin, StatementView, ServiceFormView):
         """What its sending will publish is settled with the paper."""
         form = super().get_form(form_class)
         if not (self.has_left or self.standing.changes):
-            ask_to_reread(form, marks_of(self.object))
+            add_reread_checkbox(form, outdated_sections(self.object))
         if not self.standing.may_issue:
             return form
         if self._unready_account:  # only a paper that has left gets this far, and it publishes nothing by itself
@@ -351,11 +361,11 @@ class IssueStatementView(IssueMixin, StatementView, ServiceFormView):
         return ""
 
     def opens_as_left(self) -> bool:
-        return super().opens_as_left() or has_left(self.object, self.standing.dispatch)
+        return super().opens_as_left() or was_already_sent(self.object, self.standing.dispatch)
 
     def take(self, form: Any) -> Any:
         """Store the tick together with the issue or the request for approval."""
-        keys = ticked_sections(self.object, form.cleaned_data.pop(REREAD, ()))
+        keys = confirmed_section_keys(self.object, form.cleaned_data.pop(REREAD, ()))
         try:
             if not keys:
                 return super().take(form)
@@ -373,7 +383,9 @@ class IssueStatementView(IssueMixin, StatementView, ServiceFormView):
         self.is_recomposed = bool(self.object.law)
         way = self.particulars.way
         with transaction.atomic():
-            draft = backdated_drafts.note_departure(self.object, sent_on=day, means=way, on=self.today, actor=self.user)
+            draft = backdated_drafts.mark_already_sent(
+                self.object, sent_on=day, means=way, on=self.today, actor=self.user
+            )
             return draft if self.is_recomposed else super().perform(form)
 
     def _needs_facts_of(self, day: date) -> bool:

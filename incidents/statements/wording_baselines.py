@@ -7,14 +7,14 @@ from django.db import transaction
 from incidents.follow_up_notices.upgrading import REASON, facts_at
 from incidents.models import Measure, Statement, StatementKind, StatementSection, Telling, TimelineEvent
 from incidents.models.statements import WORDING_EDITION
-from incidents.statements.changes import has_left, is_fixed
+from incidents.statements.changes import is_possibly_approved, was_already_sent
 from incidents.statements.checks import behind_the_facts
 from incidents.statements.joint_releases import incidents_of
-from incidents.statements.text_merge import CONFLICT, merged
+from incidents.statements.text_merge import CONFLICT, merge_text
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.models import SUBMITTED, Dispatch
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.dispatches.services.approvals import note_facts
+from nerima_core.dispatches.services.approvals import store_fact_snapshot
 from nerima_core.dispatches.services.locks import dispatch_for_draft
 from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import SYSTEM
@@ -30,16 +30,16 @@ def adopt_wording() -> None:
     drafts = Statement.objects.filter(status=PaperStatus.DRAFT, wording_edition__lt=WORDING_EDITION)
     for draft in drafts.filter(key__erased_at=None):
         dispatch = dispatch_for_draft(kinds.get(Statement.PAPER_KIND), draft)
-        keeps_text = is_fixed(dispatch) or has_left(draft, dispatch)
+        keeps_text = is_possibly_approved(dispatch) or was_already_sent(draft, dispatch)
         try:
             sections = behind_the_facts(draft) if draft.law and _has_same_facts(draft) else []
             if not draft.law and keeps_text and (dispatch.approval in SUBMITTED or _has_same_facts(draft)):
-                note_facts(draft.PAPER_KIND, draft, actor=SYSTEM, action="refresh_dispatch")
+                store_fact_snapshot(draft.PAPER_KIND, draft, actor=SYSTEM, action="refresh_dispatch")
         except DomainError:  # the draft has no layout; its own page reports that
             sections = []
         for section in sections:
             now = vars(section)["now"]
-            text = merged(section.drafted, section.text, now)
+            text = merge_text(section.drafted, section.text, now)
             if section.text and not keeps_text and CONFLICT not in text:
                 section.text = text
             section.drafted = now

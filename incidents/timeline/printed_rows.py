@@ -83,7 +83,7 @@ def _long(day: PartialDate) -> str:
     if occurrence.is_unknown(day):
         return occurrence.UNKNOWN
     if occurrence.ends_of(day):
-        return _WEEKDAY.sub("", occurrence.told(day))
+        return _WEEKDAY.sub("", occurrence.display_approximate(day))
     if day.basis == Precision.DAY and day.start and not day.is_open:
         return format_date(day.start) + day.qualifier
     return _WEEKDAY.sub("", day.told())

@@ -50,8 +50,8 @@ class MissingAccounts(TaskSource):
         if office is None:
             return []
         vacancies: dict[tuple[int, Role], Vacancy] = {}
-        for source, row, task in _blocked(office.user, self.day):
-            department = _present(source.acting_department(row) or office.department, self.day)
+        for source, row, task in _blocked_tasks(office.user, self.day):
+            department = _department_or_successor(source.acting_department(row) or office.department, self.day)
             role = source.acting_role(row)
             vacancy = vacancies.setdefault((department.pk, role), Vacancy(department, role))
             vacancy.blocked.append(row)
@@ -72,7 +72,7 @@ class MissingAccounts(TaskSource):
         )
 
 
-def _blocked(officer: User, day: date) -> Iterator[tuple[TaskSource, Model, Task]]:
+def _blocked_tasks(officer: User, day: date) -> Iterator[tuple[TaskSource, Model, Task]]:
     sources = [source for source in sources_for(officer, day) if source.is_on() and source.can_be_blocked()]
     for found in queries.find_blocked(sources):
         for row, task in found.read_all():
@@ -80,7 +80,7 @@ def _blocked(officer: User, day: date) -> Iterator[tuple[TaskSource, Model, Task
                 yield found.source, row, task
 
 
-def _present(department: Department, day: date) -> Department:
+def _department_or_successor(department: Department, day: date) -> Department:
     if day < (department.valid_to or date.max):
         return department
     return next(iter(successors_on(department, day)), department)

@@ -23,7 +23,7 @@ COLUMNS = ("所属", "氏名", "利用者名", "初期パスワード")
 
 def register_job() -> None:
     """Register the job that issues initial passwords. Call this at start-up."""
-    jobs.register(KIND, _work, name=TITLE, repeatable=True, cancellable=True)
+    jobs.register(KIND, _issue_passwords, name=TITLE, repeatable=True, cancellable=True)
 
 
 @transaction.atomic
@@ -31,14 +31,14 @@ def start(*, actor: User, reason: str, again: bool) -> Job:
     """Start the job that issues initial passwords, or return the actor's job if one is already queued or running.
 
     `again` also includes users who were issued a password but have never signed in. Raises NotPermitted,
-    ReasonRequired, or NobodyWaits if no user needs a password.
+    ReasonRequired, or NoUserNeedsPassword if no user needs a password.
     """
     rules.require_action(actor, "change_credentials")
     reason = actions.reason_or_label("change_credentials", reason)
     if job := Job.objects.filter(owner=actor, kind=KIND, state__in=[JobState.WAITING, JobState.RUNNING]).first():
         return job
-    if not initial_passwords.waiting(again=again).exclude(pk=actor.pk).exists():
-        raise initial_passwords.NobodyWaits
+    if not initial_passwords.users_needing_password(again=again).exclude(pk=actor.pk).exists():
+        raise initial_passwords.NoUserNeedsPassword
     return jobs.start(KIND, title=TITLE, owner=actor, arguments={"reason": reason, "again": again})
 
 
@@ -56,8 +56,10 @@ def issued_list(owner: User, key: str) -> bytes:
     return xlsx_bytes(COLUMNS, rows, "初期パスワード")
 
 
-def _work(job: Job, progress: Progress, reason: str, again: bool) -> None:
-    passwords = {user.pk: initial_passwords.new_password() for user in initial_passwords.waiting(again=again)}
+def _issue_passwords(job: Job, progress: Progress, reason: str, again: bool) -> None:
+    passwords = {
+        user.pk: initial_passwords.new_password() for user in initial_passwords.users_needing_password(again=again)
+    }
     hashes = {}
     for done, (user, password) in enumerate(passwords.items(), 1):
         jobs.go_on(job)

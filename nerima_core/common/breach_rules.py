@@ -32,7 +32,7 @@ LAWS_OF = {
     Body.MEDICAL: (Law.MEDICAL, Law.MY_NUMBER),
     Body.ASSEMBLY: (Law.MY_NUMBER,),
 }
-OUTSIDE_68 = {
+ARTICLE_68_EXEMPTIONS = {
     Body.MEDICAL: "病院・診療所の運営には、法第68条ではなく法第26条が適用されます"
     "（法第58条第2項第1号、第125条第1項）。",
     Body.ASSEMBLY: "議会には法第68条が適用されません（法第2条第11項第2号）。議会の条例などの定めを確認してください。",
@@ -75,7 +75,7 @@ _ACT_FROM = date(2023, 4, 1)
 # The My Number criteria below have applied since this date (令和2年法律第44号).
 _MY_NUMBER_FROM = date(2022, 4, 1)
 
-HEADS = (
+REPORT_CRITERIA = (
     ReportCriterion("rule43-1", Law.ACT, "規則第43条第1号", "要配慮個人情報が含まれる", _ACT_FROM),
     ReportCriterion(
         "rule43-2", Law.ACT, "規則第43条第2号", "不正に利用されて財産的被害が生じるおそれがある", _ACT_FROM
@@ -120,7 +120,7 @@ HEADS = (
         _MY_NUMBER_FROM, more_than=100,
     ),
 )  # fmt: skip
-BY_CODE = {head.code: head for head in HEADS}
+BY_CODE = {head.code: head for head in REPORT_CRITERIA}
 # Strongly encrypted data meets no criterion: the exemption in the first criterion's brackets applies to all of them
 # (「以下この条…において同じ」).
 ENCRYPTED_ARTICLES = {
@@ -172,7 +172,7 @@ class Clock(NamedTuple):
 
 def first_day(law: Law) -> date:
     """Return the earliest date of discovery for which `law` requires a breach report."""
-    return min(head.first for head in HEADS if head.law == law)
+    return min(head.first for head in REPORT_CRITERIA if head.law == law)
 
 
 def clocks(known_on: date, heads: Collection[ReportCriterion]) -> list[Clock]:
@@ -186,13 +186,13 @@ def clocks(known_on: date, heads: Collection[ReportCriterion]) -> list[Clock]:
             raise NotYetLaw(head, known_on)
     found = []
     for law in Law:
-        of_law = [head for head in HEADS if head in heads and head.law == law]
+        of_law = [head for head in REPORT_CRITERIA if head in heads and head.law == law]
         if of_law:
-            found.append(counted(known_on, law, of_law))
+            found.append(deadlines_under(known_on, law, of_law))
     return found
 
 
-def counted(known_on: date, law: Law, heads: Sequence[ReportCriterion]) -> Clock:
+def deadlines_under(known_on: date, law: Law, heads: Sequence[ReportCriterion]) -> Clock:
     """Return the reporting deadlines under `law`, without checking that the law was in force on `known_on`."""
     first, last = (known_on + timedelta(days=days - 1) for days in PROMPT_DAYS)
     days = LONG_FINAL_DAYS if any(head.is_long for head in heads) else FINAL_DAYS

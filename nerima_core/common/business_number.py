@@ -65,7 +65,7 @@ def parse_as(text: str, number_format: str) -> BusinessNumber:
             number = ""
         advice = f"数字を含む{LONGEST}文字以内の番号を入力してください。"
     if not number:
-        raise BusinessNumberError(_unreadable(text) + advice)
+        raise BusinessNumberError(_unreadable_message(text) + advice)
     return BusinessNumber(number, text)
 
 
@@ -87,7 +87,7 @@ def _narrow(text: str) -> str:
     return fold_tildes(fold_dashes(unicodedata.normalize("NFKC", text))).replace("~", "-")
 
 
-def _unreadable(text: str) -> str:
+def _unreadable_message(text: str) -> str:
     shown = text.strip() if len(text.strip()) <= 20 else text.strip()[:20] + "…"
     return f"「{shown}」は業務登録番号として読めません。"
 
@@ -117,7 +117,9 @@ def parse_standard(text: str) -> BusinessNumber:
     inside = _BRACKETED.fullmatch(bare)
     digits = _DIGITS.fullmatch(_unframed(inside[1]) if inside else bare)
     if not digits:
-        raise BusinessNumberError(_unreadable(text) + "数字4桁、「-」、数字2桁で入力してください（例：1309-14）。")
+        raise BusinessNumberError(
+            _unreadable_message(text) + "数字4桁、「-」、数字2桁で入力してください（例：1309-14）。"
+        )
     first, second = (digits[1], digits[2]) if digits[1] else (digits[3], digits[4])
     return BusinessNumber(f"{first:0>4}-{second:0>2}", text)
 
@@ -128,7 +130,7 @@ def _unframed(text: str) -> str:
     return framed[1] if framed else text
 
 
-def boxes(number: str | None) -> list[str]:
+def digit_cells(number: str | None) -> list[str]:
     """Split an activity number into the seven cells of Form 3 (第3号様式). All are empty for None or a blank text.
 
     Raises BusinessNumberError if the text is not a number, and always if the municipality uses another number format.

@@ -31,7 +31,7 @@ class ChartLine:
 
 
 @dataclass(frozen=True)
-class Picture:
+class ChartTable:
     """A bar chart with its table. `what` describes what is counted; `remark` explains why, if there are no lines."""
 
     code: str
@@ -78,7 +78,7 @@ class Picture:
 class ChartExportRow(NamedTuple):
     """A row of the export file, which contains one number of a chart."""
 
-    picture: Picture
+    picture: ChartTable
     label: str
     column: str
     number: int | None
@@ -98,7 +98,7 @@ COLUMNS = [
 ]
 
 
-def rows(pictures: Iterable[Picture]) -> Iterator[ChartExportRow]:
+def rows(pictures: Iterable[ChartTable]) -> Iterator[ChartExportRow]:
     """Yield an export row for every number in the charts."""
     for picture in pictures:
         for line in picture.lines:

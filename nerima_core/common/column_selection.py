@@ -56,7 +56,7 @@ class Choice:
         """The query string of the list with the current filters and the default columns."""
         return f"?{urlencode(self.filters)}"
 
-    def kept_in(self, url: str) -> str:
+    def with_selected_columns(self, url: str) -> str:
         """Return `url`, a query string for this list, with the current column selection applied."""
         query = QueryDict(url.removeprefix("?"), mutable=True)
         query.setlist(NAME, self.named)

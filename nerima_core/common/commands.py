@@ -19,5 +19,5 @@ class ProjectCommand(BaseCommand):
 
     def execute(self, *args: Any, **options: Any) -> Any:
         """Run the command with the municipality's details loaded on demand, so that its output uses the local terms."""
-        with municipality.holding(reads_on_demand=True):
+        with municipality.cache_scope(reads_on_demand=True):
             return super().execute(*args, **options)

@@ -73,7 +73,7 @@ def keep_in_view_once_typed(field: forms.Field) -> None:
         field.widget.attrs["placeholder"] = " "
 
 
-def is_typed(field: BoundField) -> bool:
+def has_entered_text(field: BoundField) -> bool:
     """Return whether the field was submitted with free text in it, which keeps a follow-up field visible."""
     if isinstance(field.field, RowsFormField):
         return any(row.get(column.name) for row in field.data for column in field.field.columns if not column.choices)

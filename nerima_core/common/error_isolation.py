@@ -5,7 +5,9 @@ from collections.abc import Callable, Iterable
 
 logger = logging.getLogger("common.failures")
 
-_AWAY_IN_A_ROW = 5  # after this many transient errors in a row, the storage is down and further rows would only wait
+_MAX_TRANSIENT_ERRORS = (
+    5  # after this many transient errors in a row, the storage is down and further rows would only wait
+)
 
 
 def each[Row, Result](rows: Iterable[Row], work: Callable[[Row], Result]) -> list[Result]:
@@ -24,7 +26,7 @@ def each[Row, Result](rows: Iterable[Row], work: Callable[[Row], Result]) -> lis
             )
             first = first or fault
             away = away + 1 if getattr(fault, "is_passing", False) else 0
-            if away == _AWAY_IN_A_ROW:
+            if away == _MAX_TRANSIENT_ERRORS:
                 break
     if first:
         raise first

@@ -11,18 +11,18 @@ from django.utils.choices import flatten_choices
 from nerima_core.common.row_fields import RowsFormField
 
 
-def text_in(field: BoundField) -> str:
+def display_text(field: BoundField) -> str:
     """Return the field's value as readable text, with labels for choices and one line per row of a table."""
     value = field.value()
     if isinstance(field.field, RowsFormField):
         columns = field.field.columns
         rows = ["　".join(filter(None, (column.shown(row).strip() for column in columns))) for row in value or []]
         return "\n".join(filter(None, rows))
-    words = [_words(field, one) for one in (value if isinstance(value, list) else [value])]
+    words = [_choice_label(field, one) for one in (value if isinstance(value, list) else [value])]
     return "、".join(filter(None, words))
 
 
-def one_text(field: BoundField) -> str:
+def comparable_text(field: BoundField) -> str:
     """Return the field's value as readable text, normalized for comparison.
 
     A checkbox is described as checked or unchecked, a file gives "", and line breaks become LF.
@@ -31,7 +31,7 @@ def one_text(field: BoundField) -> str:
         return ""
     if isinstance(field.field, forms.BooleanField):
         return "チェックあり" if field.value() not in (None, False, "", "False") else "チェックなし"
-    return "\n".join(text_in(field).strip().splitlines())
+    return "\n".join(display_text(field).strip().splitlines())
 
 
 def typed_in(form: forms.BaseForm) -> list[tuple[str, str]]:
@@ -57,7 +57,7 @@ def _typed_text(field: BoundField) -> str:
         rows = [row_text((column.label, column.shown(row)) for column in field.field.columns) for row in value or []]
         return "\n".join(filter(None, rows))
     is_unticked = isinstance(field.field, forms.BooleanField) and not value
-    return "" if is_unticked or value == "" else one_text(field)
+    return "" if is_unticked or value == "" else comparable_text(field)
 
 
 def row_text(cells: Iterable[tuple[str, str]]) -> str:
@@ -65,7 +65,7 @@ def row_text(cells: Iterable[tuple[str, str]]) -> str:
     return "　".join(f"{column}：{text.strip()}" for column, text in cells if text.strip())
 
 
-def _words(field: BoundField, value: Any) -> str:
+def _choice_label(field: BoundField, value: Any) -> str:
     """Return the label of the field's choice `value`, or else the value as a string; "" for None."""
     if value is None:
         return ""

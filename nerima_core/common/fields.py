@@ -42,10 +42,10 @@ def parse_date_input(text: str) -> PartialDate:
     try:
         return wareki.parse(text)
     except wareki.DateTextError as error:
-        raise refusal_of(error) from error
+        raise date_validation_error(error) from error
 
 
-def refusal_of(error: ValueError) -> ValidationError:
+def date_validation_error(error: ValueError) -> ValidationError:
     """Convert a date parsing error into a ValidationError with the code `partial_date`."""
     return ValidationError("%(fault)s", "partial_date", {"fault": str(error)})
 
@@ -105,14 +105,14 @@ class PartialDateFormField(forms.Field):
         """
         if len(text) > MAX_TYPED:
             raise ValidationError(self.error_messages["too_long"], code="too_long")
-        words, unused = dates.bare(text)
+        words, unused = dates.strip_time_and_remarks(text)
         is_timed = words != text.strip() and all(dates.TIME.fullmatch(one) for one in unused.split("、") if one)
         try:
             return Read(
                 self.parse(words if is_timed else text, Around(timezone.localdate(), self.side)), unused * is_timed
             )
         except ValueError as error:
-            raise refusal_of(error) from error
+            raise date_validation_error(error) from error
 
     def parse(self, text: str, around: Around) -> PartialDate:
         """Parse the text as a date, using `around` to supply a missing year. Raises ValueError."""

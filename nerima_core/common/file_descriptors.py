@@ -17,11 +17,11 @@ def not_inherited(descriptor: int) -> Iterator[None]:
         _held.discard(descriptor)
 
 
-def _let_go() -> None:
+def _release_in_child() -> None:
     while _held:
         # replace, not close: the child's copy of the owning object may close it later
         with open(os.devnull) as nothing:
             os.dup2(nothing.fileno(), _held.pop(), inheritable=False)
 
 
-os.register_at_fork(after_in_child=_let_go)
+os.register_at_fork(after_in_child=_release_in_child)

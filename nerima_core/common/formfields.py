@@ -60,7 +60,7 @@ _CLOCK = re.compile(
 _FIRST_HOUR = 7
 
 
-def asked_back(half: str | None, at: time) -> str:
+def ambiguous_time_message(half: str | None, at: time) -> str:
     """Return an error message for a time before 7:00 that was entered without a.m. or p.m. (`half`); otherwise ""."""
     if half or at.hour >= _FIRST_HOUR:
         return ""
@@ -68,7 +68,7 @@ def asked_back(half: str | None, at: time) -> str:
     return f"{later}は、「{at.hour + 12}:{at.minute:02}」または「{later}」と入力してください。"
 
 
-def written_half(at: time) -> str:
+def am_prefix(at: time) -> str:
     """Return the prefix 午前 (a.m.) for a time before 7:00, which would be ambiguous without it; otherwise ""."""
     return "午前" if at.hour < _FIRST_HOUR else ""
 
@@ -94,14 +94,14 @@ class ClockField(forms.CharField):
         if hour > 23 or minute > 59:
             raise ValidationError(self.error_messages["invalid"], code="invalid")
         at = time(hour, minute)
-        if question := asked_back(found["half"], at):
+        if question := ambiguous_time_message(found["half"], at):
             raise ValidationError(question, code="which_half")
         return at
 
     def prepare_value(self, value: Any) -> Any:
         """Format a time for the input as 10:15, prefixed with 午前 (a.m.) if it is before 7:00."""
         return (
-            f"{written_half(value)}{value.hour}:{value.minute:02}"
+            f"{am_prefix(value)}{value.hour}:{value.minute:02}"
             if isinstance(value, time)
             else super().prepare_value(value)
         )

@@ -26,7 +26,7 @@ from nerima_core.common import explicit_answers
 from nerima_core.common.fields import PartialDateFormField
 from nerima_core.common.limits import limit_texts
 from nerima_core.common.markup import first_tag
-from nerima_core.common.text import control_fault, strip_invisible
+from nerima_core.common.text import control_character_error, strip_invisible
 from nerima_core.common.values.dates import DateDirection
 
 # Widgets that do not get the CSS class "in", which draws the border of all other inputs.
@@ -176,15 +176,15 @@ class WardFormMixin:
         Doing this here also covers fields that a form's `__init__` adds.
         """
         for name, field in self.fields.items():
-            _speak_japanese(field, str(field.label or name))
-            _take_texts_only(field, str(field.label or name))
+            _set_japanese_messages(field, str(field.label or name))
+            _reject_control_characters(field, str(field.label or name))
         limit_texts(self)
-        take_texts_as_seen(self)  # type: ignore[arg-type]  # the form that this is mixed into
-        refuse_grouping_stops(self)  # type: ignore[arg-type]
+        normalize_submitted_texts(self)  # type: ignore[arg-type]  # the form that this is mixed into
+        reject_period_separators(self)  # type: ignore[arg-type]
         super().full_clean()  # type: ignore[misc]  # the form that this is mixed into
-        self._refuse_markup()
+        self._reject_markup()
 
-    def _refuse_markup(self) -> None:
+    def _reject_markup(self) -> None:
         """Add an error to each field that contains an HTML tag, as when the source of a page or an email was pasted."""
         given = getattr(self, "cleaned_data", {})
         for name, field in self.fields.items():
@@ -200,7 +200,7 @@ class ProjectModelForm(WardFormMixin, forms.ModelForm):
     """The base class of the project's model forms."""
 
 
-def take_texts_as_seen(form: forms.BaseForm) -> None:
+def normalize_submitted_texts(form: forms.BaseForm) -> None:
     """Strip invisible characters from the form's submitted texts. Call this before validation.
 
     A text that then looks the same as the initial value is replaced by that value, so an untouched field is not a
@@ -214,7 +214,12 @@ def take_texts_as_seen(form: forms.BaseForm) -> None:
         text, stored = strip_invisible(sent), form.get_initial_for_field(field, name)
         if isinstance(field.widget, forms.TextInput):
             text = text.replace("\n", " ")
-        if text.strip() and isinstance(stored, str) and text == strip_invisible(stored) and not control_fault(stored):
+        if (
+            text.strip()
+            and isinstance(stored, str)
+            and text == strip_invisible(stored)
+            and not control_character_error(stored)
+        ):
             text = stored
         if text != sent:
             texts[key] = text
@@ -225,12 +230,12 @@ def take_texts_as_seen(form: forms.BaseForm) -> None:
         form.data = data
 
 
-def grouping_stop_fault(text: str, label: str) -> str:
+def period_separator_error(text: str, label: str) -> str:
     """Return an error message if a number uses a period as a thousands separator, as in 「2.000」; otherwise ""."""
     return _STOP_IN_NUMBER.format(label=label) if _GROUPING_STOP.search(unicodedata.normalize("NFKC", text)) else ""
 
 
-def refuse_grouping_stops(form: forms.BaseForm) -> None:
+def reject_period_separators(form: forms.BaseForm) -> None:
     """Make the form's integer fields reject a period used as a thousands separator. Call this before validation.
 
     Django reads 「2.000」 as 2, while the user may have meant 2000.
@@ -239,7 +244,7 @@ def refuse_grouping_stops(form: forms.BaseForm) -> None:
         if not isinstance(field, forms.IntegerField) or isinstance(field, forms.FloatField | forms.DecimalField):
             continue
         sent = form.data.get(form.add_prefix(name))
-        if isinstance(sent, str) and (fault := grouping_stop_fault(sent, str(field.label or name))):
+        if isinstance(sent, str) and (fault := period_separator_error(sent, str(field.label or name))):
             field.error_messages["invalid"] = fault  # for 「1.450」, which fails before validators run
             field.validators = [partial(_refuse, fault)]
 
@@ -258,7 +263,7 @@ def _is_plain_text(widget: forms.Widget) -> bool:
     )
 
 
-def _speak_japanese(field: forms.Field, label: str) -> None:
+def _set_japanese_messages(field: forms.Field, label: str) -> None:
     """Replace the field's default Django error messages with Japanese ones that name the field.
 
     Custom messages are kept.
@@ -270,18 +275,20 @@ def _speak_japanese(field: forms.Field, label: str) -> None:
 
 
 class NoControlCharacters:
-    """A validator that rejects control characters, by the same rule as imports (`common.text.control_fault`)."""
+    """A validator that rejects control characters, by the same rule as imports
+    (`common.text.control_character_error`).
+    """
 
     def __init__(self, label: str) -> None:
         self.label = label
 
     def __call__(self, value: Any) -> None:
         """Raise a ValidationError that names the field if the value contains control characters."""
-        if isinstance(value, str) and (fault := control_fault(value)):
+        if isinstance(value, str) and (fault := control_character_error(value)):
             raise ValidationError(f"{self.label}に{fault}", code="control_characters")
 
 
-def _take_texts_only(field: forms.Field, label: str) -> None:
+def _reject_control_characters(field: forms.Field, label: str) -> None:
     """Give a CharField the NoControlCharacters validator, once, in place of Django's check for NUL only."""
     if isinstance(field, forms.CharField) and not any(isinstance(one, NoControlCharacters) for one in field.validators):
         others = [one for one in field.validators if not isinstance(one, ProhibitNullCharactersValidator)]

@@ -37,7 +37,7 @@ def has_limit(field: forms.Field) -> bool:
     return any(isinstance(validator, MaxLengthValidator) for validator in field.validators)
 
 
-def holds_overlong_text(row: models.Model) -> bool:
+def has_overlong_text(row: models.Model) -> bool:
     """Return whether any text attribute of the row is longer than MAX_TEXT."""
     return any(isinstance(value, str) and len(value) > MAX_TEXT for value in vars(row).values())
 

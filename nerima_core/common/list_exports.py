@@ -1,7 +1,8 @@
 """Exports a list (一覧の書き出し) as a file with exactly what the list shows, across all its pages.
 
-`web.lists.ListView` does this for every list. Any other page shows `menu`, and calls `answer` if `asked` returns a
-format. For a register that can be imported, `exchange` also adds an export of all its fields (`offer_all_items`).
+`web.lists.ListView` does this for every list. Any other page shows `menu`, and calls `export_response` if
+`requested_format` returns a format. For a register that can be imported, `exchange` also adds an export of all its
+fields (`offer_all_items`).
 """
 
 from collections.abc import Callable, Iterable, Sequence
@@ -88,7 +89,7 @@ def _main(columns: Sequence[Column]) -> int:
     return next((place for place, column in enumerate(columns) if column.is_main), 0)
 
 
-def asked(request: HttpRequest) -> str:
+def requested_format(request: HttpRequest) -> str:
     """Return the export format that `?export=` requests, or "" if it is missing or unknown.
 
     Also return "" if the as-of date (基準日) is invalid, so that the page shows the error and nobody mistakes today's
@@ -98,12 +99,12 @@ def asked(request: HttpRequest) -> str:
     return wanted if wanted in {*FORMATS, ALL_THE_SAME, REPORT} and not requested_date(request).error else ""
 
 
-def asks_json(request: HttpRequest) -> bool:
+def wants_json(request: HttpRequest) -> bool:
     """Return whether the request asks for the rows as JSON (`?format=json`)."""
     return request.GET.get("format") == "json"
 
 
-def json_refusal(errors: Sequence[str]) -> HttpResponse:
+def json_error_response(errors: Sequence[str]) -> HttpResponse:
     """Return a 400 JSON response with `errors`, so that a client does not mistake other rows for those it requested."""
     return _json({"errors": errors}, status=400)
 
@@ -134,19 +135,19 @@ def menu(request: HttpRequest) -> list[dict[str, Any]]:
     ]
 
 
-def answer(request: HttpRequest, export: Export, rows: QuerySet) -> HttpResponse:
+def export_response(request: HttpRequest, export: Export, rows: QuerySet) -> HttpResponse:
     """Return the export in the requested format: the columns shown, or all fields of `rows` for `?items=all`.
 
     If CP932 would lose characters, return a warning page (200) first. If a text is too long for Excel, return an error
     page (422).
     """
-    wanted, whole = asked(request), _whole(request)
+    wanted, whole = requested_format(request), _whole(request)
     if whole is not None and request.GET.get("items") == ALL_ITEMS:
         columns, cells = whole(rows)
         export = replace(export, columns=columns, rows=cells, part="すべての項目")
     else:
         export = _as_shown(request, export)
-    if asks_json(request):
+    if wants_json(request):
         found = [dict(zip(export.columns, texts, strict=True)) for texts in export.rows]
         conditions = [{"label": label, "text": text} for label, text in export.conditions()]
         about = {"title": export.title, "as_of": export.day, "conditions": conditions, "count": len(found)}
@@ -159,7 +160,7 @@ def answer(request: HttpRequest, export: Export, rows: QuerySet) -> HttpResponse
     if wanted == REPORT:
         return _csv(_report(written.told), export.file_name("csv", "置換文字"), "utf-8")
     if written.replaced and wanted != ALL_THE_SAME:
-        return _ask(request, export, written)
+        return _replacement_warning_page(request, export, written)
     return _csv(written.content, export.file_name("csv"), "Windows-31J")
 
 
@@ -192,7 +193,7 @@ def _report(replaced: Iterable[Replacement]) -> bytes:
     return csv_bytes(["行", "列", "文字", "文字コード", "書き出す文字"], rows, "utf-8-sig").content  # released
 
 
-def _ask(request: HttpRequest, export: Export, written: Written) -> HttpResponse:
+def _replacement_warning_page(request: HttpRequest, export: Export, written: Written) -> HttpResponse:
     context = {
         "replaced": written.replaced[:_SHOWN],
         "total": len(written.replaced),

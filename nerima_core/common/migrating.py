@@ -7,7 +7,7 @@ from django.db.migrations.operations.base import Operation
 from django.db.migrations.state import ProjectState
 
 
-class _Together(Operation):
+class _GroupedOperations(Operation):
     """A group of migration operations that update the project state with the models rendered only once."""
 
     serialization_expand_args = ["operations"]
@@ -24,7 +24,7 @@ class _Together(Operation):
             operation.state_forwards(app_label, state)
 
 
-class CreateModels(_Together):
+class CreateModels(_GroupedOperations):
     """A migration operation that creates an app's initial tables, rendering the models only once.
 
     Django re-renders every model related to a new one, which here is nearly all of them. Creating the tables one by one
@@ -55,7 +55,7 @@ class CreateModels(_Together):
         return f"Create {len(self.operations)} models"
 
 
-class Relabel(_Together):
+class Relabel(_GroupedOperations):
     """A migration operation that groups changes which do not affect the database.
 
     These are changes to labels, help texts, choice labels and constraint messages. Separately, each would re-render all

@@ -133,7 +133,7 @@ def remember(found: Municipality) -> Municipality:
 
 
 @contextmanager
-def holding(*, reads_on_demand: bool = False) -> Iterator[None]:
+def cache_scope(*, reads_on_demand: bool = False) -> Iterator[None]:
     """Cache the municipality's details within the block (one request, job or command), so they are loaded at most once.
 
     With `reads_on_demand`, `last_read` also loads them if nothing has yet.
@@ -154,7 +154,7 @@ def current() -> Municipality:
 def last_read() -> Municipality:
     """Return the most recently loaded municipality details, for code that may run without a database.
 
-    Error pages and migrations are examples. It queries only inside `holding` with `reads_on_demand`.
+    Error pages and migrations are examples. It queries only inside `cache_scope` with `reads_on_demand`.
     """
     scope = _scope.get()
     return current() if scope and (scope.found or scope.reads_on_demand) else _process.last

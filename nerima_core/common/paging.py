@@ -44,7 +44,7 @@ def page_of(
     if not total:
         return ListPage(rows=[], total=0, words="", previous="", next="")
     return ListPage(
-        rows=_between(rows, shown, page.start_index() - 1, page.end_index(), total),
+        rows=_slice_rows(rows, shown, page.start_index() - 1, page.end_index(), total),
         total=total,
         words=f"{page.start_index()}〜{page.end_index()}件目（{total}件）",
         previous=query_string_with(request.GET, page=page.number - 1) if page.has_previous() else "",
@@ -56,7 +56,7 @@ def page_of(
     )
 
 
-def _between(rows: QuerySet | list[Any], shown: QuerySet | None, start: int, end: int, total: int) -> list[Any]:
+def _slice_rows(rows: QuerySet | list[Any], shown: QuerySet | None, start: int, end: int, total: int) -> list[Any]:
     """Return `rows[start:end]`, scanning a QuerySet from its nearer end so that the last page is as cheap as the first.
 
     OFFSET makes the database compute every skipped row, so only the keys are sliced. The rows are then fetched by key,

@@ -40,7 +40,7 @@ def parse(text: str) -> Persons:
     been rounded either way: 約1,200 is 1,150 to 1,250. Raises PersonsTextError.
     """
     # The text is kept whole, so a remark beside the count is not lost.
-    words = without_note(counts.in_brackets(text).value).value
+    words = without_note(counts.count_in_brackets(text).value).value
     if {counts.folded(words), without_note(text).value} & UNKNOWN:
         return Persons(text.strip(), None, None)
     band = counts.band_of(words)

@@ -15,7 +15,7 @@ from django.core.exceptions import ValidationError
 from django.db import models
 
 from nerima_core.common import wareki
-from nerima_core.common.text import control_fault
+from nerima_core.common.text import control_character_error
 from nerima_core.common.wareki import BLANK, PartialDate, Precision
 
 MOST_ROWS = 50
@@ -62,7 +62,7 @@ def date_in(row: Mapping[str, str], name: str) -> PartialDate:
         return PartialDate(None, None, Precision.BLANK, row[name])
 
 
-def checked(
+def clean_rows(
     rows: Iterable[Mapping[str, str]], columns: Iterable[Column], most: int = MOST_ROWS
 ) -> list[dict[str, str]]:
     """Validate the rows and return them with cells stripped and empty rows dropped.
@@ -88,7 +88,7 @@ def _faults(column: Column, row: Mapping[str, str]) -> Iterable[str]:
         return
     if len(text) > MOST_CHARACTERS:
         yield f"「{column.label}」は{MOST_CHARACTERS}文字以内で入力してください。"
-    elif fault := control_fault(text):
+    elif fault := control_character_error(text):
         yield f"「{column.label}」に{fault}"
     elif column.choices and text not in column.choices:
         yield f"「{column.label}」は、選択肢の中から選択してください。"
@@ -99,7 +99,7 @@ def _faults(column: Column, row: Mapping[str, str]) -> Iterable[str]:
             yield str(error)
 
 
-class _Readable(json.JSONEncoder):
+class _UnescapedEncoder(json.JSONEncoder):
     """A JSON encoder that leaves Japanese unescaped, so that a text search finds it in both SQLite and PostgreSQL."""
 
     def __init__(self, **kwargs: Any) -> None:
@@ -113,7 +113,7 @@ class RowsField(models.JSONField):
     def __init__(self, verbose_name: str | None = None, columns: Iterable[Column] = (), **kwargs: Any) -> None:
         self.columns = tuple(columns)
         self.shown_columns = [column for column in self.columns if not column.is_hidden]
-        given: dict[str, Any] = {"default": list, "blank": True, "encoder": _Readable} | kwargs
+        given: dict[str, Any] = {"default": list, "blank": True, "encoder": _UnescapedEncoder} | kwargs
         super().__init__(verbose_name, **given)
 
     def deconstruct(self) -> Any:
@@ -126,7 +126,7 @@ class RowsField(models.JSONField):
         """Raise ValidationError unless the value is a list of valid, already cleaned rows."""
         if not isinstance(value, list) or not all(isinstance(row, dict) for row in value):
             raise ValidationError("行の形式が正しくありません。", "rows")
-        if checked(value, self.columns) != value:
+        if clean_rows(value, self.columns) != value:
             raise ValidationError("行の形式が正しくありません。", "rows")
 
     def formfield(self, **kwargs: Any) -> Any:
@@ -215,7 +215,7 @@ class RowsFormField(forms.Field):
 
     def to_python(self, value: Any) -> list[dict[str, str]]:
         """Return the cleaned, non-empty rows. Raises ValidationError with the number of each invalid row."""
-        return checked(value or [], self.columns, self.most)
+        return clean_rows(value or [], self.columns, self.most)
 
     def has_changed(self, initial: Any, data: Any) -> bool:
         """Return whether the submitted non-empty rows differ from the initial ones."""

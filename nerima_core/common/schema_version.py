@@ -22,7 +22,7 @@ def project_labels() -> set[str]:
     return {config.label for config in apps.get_app_configs() if config.name in settings.PROJECT_APPS}
 
 
-def unknown(applied: Iterable[tuple[str, str]]) -> list[tuple[str, str]]:
+def unknown_migrations(applied: Iterable[tuple[str, str]]) -> list[tuple[str, str]]:
     """Return the `applied` migrations, as `(app, name)`, that this release does not have, even if their app is unknown.
 
     Third-party apps are ignored, because a package may drop its own migrations.
@@ -39,7 +39,7 @@ def is_migrated() -> bool:
     return _on_disk() <= MigrationRecorder(connections["default"]).applied_migrations().keys()
 
 
-def refusals(*, will_migrate: bool = False, will_upgrade: bool = False) -> list[str]:
+def startup_errors(*, will_migrate: bool = False, will_upgrade: bool = False) -> list[str]:
     """Return messages on why the web server and the worker must not start with this database, or `[]`.
 
     The reasons are a non-UTF8 encoding, an unfinished move or upgrade, and unknown or unapplied migrations.
@@ -78,7 +78,7 @@ def check(databases: Iterable[str] | None = None, **kwargs: Any) -> list[Error]:
     """
     errors = []
     for alias in databases or []:
-        if strange := unknown(MigrationRecorder(connections[alias]).applied_migrations()):
+        if strange := unknown_migrations(MigrationRecorder(connections[alias]).applied_migrations()):
             app, name = strange[-1]
             errors.append(
                 Error(

@@ -22,7 +22,7 @@ from django.conf import settings
 from nerima_core.common.file_descriptors import not_inherited
 
 PREFIX = "nerima-scratch-"  # kept short, because sockets are created in it and their paths are limited to 107 bytes
-UNFINISHED = "tmp"  # the prefix of the temporary name that `whole_file` uses
+UNFINISHED = "tmp"  # the prefix of the temporary name that `atomic_file` uses
 _EARLIER_PREFIX = "backup-in-hand-"  # used by earlier releases
 _MEMORY = Path("/dev/shm")  # noqa: S108
 _ROOM = 2**30
@@ -41,7 +41,7 @@ def folder(*, is_large: bool = False) -> Iterator[Path]:
         yield path
 
 
-def adopt() -> None:
+def use_process_folder() -> None:
     """Point `tempfile` at a folder owned by this process, so that `sweep` also cleans up uploads and libraries' files.
 
     Call this at every start, and in a forked process that may be killed independently of its parent.
@@ -67,7 +67,7 @@ def sweep() -> None:
 
 
 @contextmanager
-def whole_file(path: Path, mode: int = 0o600) -> Iterator[BinaryIO]:
+def atomic_file(path: Path, mode: int = 0o600) -> Iterator[BinaryIO]:
     """Yield a file to write that atomically replaces `path` when the block succeeds.
 
     Until then the file has no name, if the file system supports that.
@@ -93,7 +93,9 @@ def whole_file(path: Path, mode: int = 0o600) -> Iterator[BinaryIO]:
 
 @cache
 def _system_folder() -> Path:
-    """Return the system's temporary folder (TMPDIR or /tmp), as it was before `adopt` redirected `tempfile`."""
+    """Return the system's temporary folder (TMPDIR or /tmp), as it was before `use_process_folder`
+    redirected `tempfile`.
+    """
     return Path(tempfile.gettempdir())
 
 

@@ -47,13 +47,13 @@ _UNUSUAL = re.compile("(?s).?[^ -~、。ぁ-ゖァ-ー一-鿿]+")
 
 # Bidirectional control characters. They come along invisibly from other programs, and right-to-left letters do not need
 # them.
-_TURNING = "\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069"
-_MARKS = re.compile(f"[{_TURNING}]")
+_BIDI_CONTROLS = "\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069"
+_MARKS = re.compile(f"[{_BIDI_CONTROLS}]")
 # Characters that no stored text may contain: bidirectional controls, and control codes other than tabs and line breaks.
-_CONTROL = re.compile(f"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f{_TURNING}]")
+_CONTROL = re.compile(f"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f{_BIDI_CONTROLS}]")
 # Characters with no shape or meaning: Unicode's default ignorables, except the joiners, tags and selectors below.
 _ZERO_WIDTH = (
-    f"{_TURNING}\u00ad\u115f\u1160\u180e\u200b\u2060-\u2064\u206a-\u206f\u3164\ufeff\uffa0\ufff9-\ufffb"
+    f"{_BIDI_CONTROLS}\u00ad\u115f\u1160\u180e\u200b\u2060-\u2064\u206a-\u206f\u3164\ufeff\uffa0\ufff9-\ufffb"
     "\U0001d173-\U0001d17a\U000e0001"
 )
 _JOINERS, _TAGS = "\u034f\u200c\u200d", "\U000e0020-\U000e007f"
@@ -91,7 +91,7 @@ def looks_same(one: object, other: object) -> bool:
     )
 
 
-def without_marks(text: str) -> str:
+def without_bidi_controls(text: str) -> str:
     """Remove Unicode bidirectional control characters, which get into input unintentionally and cannot be seen."""
     return _MARKS.sub("", text)
 
@@ -101,7 +101,7 @@ def without_radicals(text: str) -> str:
     return text.translate(_RADICALS) if _RADICAL.search(text) else text
 
 
-def control_fault(text: str) -> str:
+def control_character_error(text: str) -> str:
     """Return a Japanese error message that locates the control characters in `text`, or "" if it has none.
 
     Forms, table rows and imports share this rule. Such characters are invisible, break XML and are always accidental.

@@ -23,7 +23,7 @@ from nerima_core.common import submitted_input
 from nerima_core.dispatches.kinds import PaperKind
 from nerima_core.dispatches.models import Dispatch, Status
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.dispatches.services.locks import noted
+from nerima_core.dispatches.services.locks import cache_draft_dispatch
 from nerima_core.dispatches.views.actions import DISPATCHES
 from nerima_core.history.errors import StalePage
 from nerima_core.organization import rules
@@ -36,7 +36,7 @@ from nerima_core.web.steps import Button, Step, StepLink, current_step
 _NAMING = ("about", "kind", "law")  # the button fields that identify which document it drafts
 CHANGE = "change"  # query parameter: show a document's edit form, even if it is ready for approval or issue
 EVENT = "event"  # query parameter: URL of the form that records a pending event
-_MOVED_ON = "画面を開いた後に、内容または手順が変わりました。保存していません。現在の手順を確認してください。"
+_STALE_STEP_MESSAGE = "画面を開いた後に、内容または手順が変わりました。保存していません。現在の手順を確認してください。"
 
 
 class OtherAction(NamedTuple):
@@ -55,7 +55,7 @@ class OtherAction(NamedTuple):
 
 
 @dataclass
-class Desk[Paper: Any]:
+class CasePage[Paper: Any]:
     """The page of one case, with the form of its next step inline. An instance serves one HTTP request.
 
     may            the actions that the user may take on `case`
@@ -120,7 +120,9 @@ class Desk[Paper: Any]:
             return []
         rows = DISPATCHES.to_approve().exclude(requested_by=self.request.user).order_by("pk")
         permitted = rules.permitted(rows, self.request.user, "approve_dispatch")
-        return [noted(dispatch) if dispatch.status == Status.DRAFT else dispatch for dispatch in permitted]
+        return [
+            cache_draft_dispatch(dispatch) if dispatch.status == Status.DRAFT else dispatch for dispatch in permitted
+        ]
 
     def with_paper(self, steps: list[Step]) -> list[Step] | None:
         """Return `steps` with a document's approval, issue or sending as the next step; None if none applies.
@@ -138,7 +140,7 @@ class Desk[Paper: Any]:
         else:
             return None
         step = next((one for one in steps if one.is_open and one.paper == paper), None)
-        return leading(steps, step or Step(paper.get_kind_display(), paper=paper), button)
+        return with_next_step(steps, step or Step(paper.get_kind_display(), paper=paper), button)
 
     def _is_to_send(self, paper: Paper | None) -> TypeGuard[Paper]:
         return paper is not None and paper.stage == Status.ISSUED and rules.may(self.request.user, "record_sending")
@@ -203,7 +205,7 @@ class Desk[Paper: Any]:
             for title, button in offered:
                 if button.url == url:
                     opened = replace(step, title=title, wait=None)
-                    return leading([opened if other is step else other for other in steps], opened, button)
+                    return with_next_step([opened if other is step else other for other in steps], opened, button)
         self.query.pop(EVENT, None)
         return steps
 
@@ -240,12 +242,12 @@ class Desk[Paper: Any]:
                         return HttpResponse(status=303, headers={"Location": step.desk_url or self._url_after(now)})
         shown, status, typed = shown or {}, 200, []
         if request.method == "POST" and not shown:
-            messages.error(request, _MOVED_ON)
+            messages.error(request, _STALE_STEP_MESSAGE)
             if not (typed := submitted_input.typed_in(request.POST) if submitted_input.FIELD in request.POST else []):
                 return HttpResponse(status=303, headers={"Location": self.case.get_absolute_url()})
         if typed or shown.get("stale_page"):
             status = 422 if request.headers.get("HX-Request") else 409  # htmx would not show a 409
-        elif self._is_final:
+        elif self._is_submission:
             status = 422
         present = now and self._with_events_in_place(replace(now, body=shown.get("body", "")))
         steps = [present if present and listed is now else self._listed(listed) for listed in steps]
@@ -253,7 +255,7 @@ class Desk[Paper: Any]:
         return render(request, self.template_name, context, status=status)
 
     @property
-    def _is_final(self) -> bool:
+    def _is_submission(self) -> bool:
         return self.request.method == "POST" and "preview" not in self.request.POST
 
     def _work(self, step: FormStep) -> dict[str, Any] | None:
@@ -267,7 +269,7 @@ class Desk[Paper: Any]:
         except StalePage as stale:
             step.stale = stale
         form = None if step.stale else step.get_form()
-        if form is not None and self._is_final and step.validate(form):
+        if form is not None and self._is_submission and step.validate(form):
             with step.refusals_in(form):
                 step.finish(step.take(form))
                 return None
@@ -277,7 +279,7 @@ class Desk[Paper: Any]:
         context = step.get_context_data(form=form, stale_page=step.stale, inline=posts_to, route=step.route)
         if EVENT in self.query:
             context["wait_url"] = self.case.get_absolute_url()
-        if not self._is_final:  # show no errors before the form is really submitted
+        if not self._is_submission:  # show no errors before the form is really submitted
             context["form"].errors.clear()
         return context | {"body": render_to_string(step.template_name, context, self.request)}
 
@@ -286,7 +288,7 @@ def _is_draft(step: Step) -> bool:
     return bool(step.paper and step.paper.status == PaperStatus.DRAFT)
 
 
-def leading(steps: list[Step], step: Step, button: Button) -> list[Step]:
+def with_next_step(steps: list[Step], step: Step, button: Button) -> list[Step]:
     """Return `steps` with `step`, given `button`, as the only next step; all the others become optional.
 
     `step` is inserted if it is not in the list.

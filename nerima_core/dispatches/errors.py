@@ -20,5 +20,5 @@ class NotApprover(DomainError):
     """Raised when the user may not approve a document, as its drafter or a person concerned, or when nobody can."""
 
 
-class OtherStage(DomainError):
+class WrongStage(DomainError):
     """Raised when a document is not at the workflow stage that the action requires."""

@@ -11,9 +11,9 @@ from nerima_core.dispatches.services.issuance import IssueDetails
 from nerima_core.web.forms import ReasonForm, StepForm, date_field, textarea_widget
 from nerima_core.web.paper_approvals import confirmation_field
 
-ISSUING = "issuing"  # name of the field that gives the issue page's mode: `PRINT` or `LEFT`
+ISSUING = "issuing"  # name of the field that gives the issue page's mode: `PRINT` or `ALREADY_SENT`
 PRINT = "print"  # issue and print (発出して印刷)
-LEFT = "left"  # record a document that was already sent
+ALREADY_SENT = "left"  # record a document that was already sent
 
 
 def _way_cards(ways: Sequence[str], label: str) -> forms.ChoiceField:
@@ -38,13 +38,13 @@ def approval_fields(*, required: bool, help_text: str = "") -> dict[str, forms.F
     return {"approved_on": day, "is_day_confirmed": confirmation_field(), "approver": approver}
 
 
-def left_fields(ways: Sequence[str]) -> dict[str, forms.Field]:
+def already_sent_fields(ways: Sequence[str]) -> dict[str, forms.Field]:
     """Return the form fields for a document that was already sent: date, method and, if it applies, tracking number."""
     day = date_field("送付した日", help_text="書類の日付も、この日になります。")
     return {"sent_on": day, "means": _way_cards(ways, "送付の方法"), **_tracking(ways)}
 
 
-def take_particulars(given: dict[str, Any]) -> IssueDetails:
+def pop_issue_details(given: dict[str, Any]) -> IssueDetails:
     """Pop the sending and approval values from a form's cleaned data, and return them as `IssueDetails`."""
     return IssueDetails(
         sent_on=given.pop("sent_on", None),

@@ -23,6 +23,6 @@ def dispatch_entries(kind: str, names: Mapping[int, str], user: User) -> list[ch
     entries = []
     for entry in changes.entries(dispatches):
         shown = [change for change in entry.changes if change.label in labels]
-        if shown or (entry.action in DISPATCHES and not actions.is_accessory(entry.action)):
+        if shown or (entry.action in DISPATCHES and not actions.is_incidental(entry.action)):
             entries.append(replace(entry, subject=f"{names[entry.row.row]}の決裁・送付", changes=shown))
     return entries

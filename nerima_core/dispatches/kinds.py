@@ -170,7 +170,7 @@ class PaperKind:
         """Return the URL to which the button posts that updates the draft with the current facts."""
         return reverse(self.refresh_action, args=[dispatch.pk])
 
-    def may_move_day(self, row: Any) -> bool:
+    def may_change_date(self, row: Any) -> bool:
         """Return whether this draft's date may be changed when it is issued."""
         return self.is_dated_at_issue
 
@@ -208,7 +208,7 @@ class PaperKind:
         """Return the issued documents that get no "send" task, e.g. because they are delivered in another way."""
         return self.model.objects.none()
 
-    def note_look(self, row: Any, actor: Actor) -> None:
+    def log_approver_access(self, row: Any, actor: Actor) -> None:
         """Log that the approver viewed the document, if it names a person. The default does nothing."""
 
     def cautions(self, row: Any) -> Iterable[str]:
@@ -248,20 +248,21 @@ class PaperKind:
         """Return the sending methods for this document. Override this if they vary; the default is `ways`."""
         return self.ways
 
-    def follow_approval(self, row: Model, dispatch: Dispatch, on: date, actor: Actor) -> bool:
+    def on_approval_changed(self, row: Model, dispatch: Dispatch, on: date, actor: Actor) -> bool:
         """Update the document's case to match `dispatch.approved_on`; return whether that changed the document's date.
 
         `approved_on` is None after the approver has returned the document.
         """
         return False
 
-    def follow_sending(self, row: Any, dispatch: Dispatch, before: date | None, on: date, actor: Actor) -> None:
-        """Update the document's case after the effective sending date changed from `before` to `dispatch.counts_from`.
+    def on_sending_changed(self, row: Any, dispatch: Dispatch, before: date | None, on: date, actor: Actor) -> None:
+        """Update the document's case after the effective sending date changed from `before` to
+        `dispatch.effective_sent_on`.
 
         Raise an error if the case does not allow the change.
         """
 
-    def follow_cancellation(self, dispatch: Dispatch, on: date, actor: Actor) -> None:
+    def on_cancelled(self, dispatch: Dispatch, on: date, actor: Actor) -> None:
         """Update the document's case after the document was cancelled, whether or not it had been sent."""
 
     def sending_note(self, row: Any, dispatch: Dispatch) -> str:

@@ -37,7 +37,7 @@ def plain_text(page: str) -> str:
     return unescape(strip_tags(page))
 
 
-def warnings_of(kind: PaperKind, row: Model, options: Options) -> list[str]:
+def omission_warnings(kind: PaperKind, row: Model, options: Options) -> list[str]:
     """Return a warning that quotes the input which the draft's edited layout omits, or [] if nothing is omitted.
 
     The warning is for the drafter and the approver. The caller must already have logged the access.

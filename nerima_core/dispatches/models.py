@@ -118,7 +118,7 @@ class Way(models.TextChoices):
 
 POSTAL_WAYS = {way.value: way.label for way in (Way.LETTER, Way.REGISTERED, Way.RESTRICTED)}
 IN_FORCE = (Status.ISSUED, Status.SENT)
-OUT = (*IN_FORCE, Status.REPLACED, Status.CANCELLED)
+ISSUED_STATUSES = (*IN_FORCE, Status.REPLACED, Status.CANCELLED)
 # The stage of a document that came back undelivered (返戻). Its status is ISSUED again, so it counts as unsent.
 UNDELIVERED = "undelivered"
 IS_UNDELIVERED = Q(status=Status.ISSUED) & ~Q(returns=[])
@@ -248,7 +248,7 @@ class Dispatch(DepartmentScoped, SealableRow):
         return f"{format_date(self.paper_day)}付け{self.shown_number}"
 
     @property
-    def counts_from(self) -> date | None:
+    def effective_sent_on(self) -> date | None:
         """The date from which the document counts as sent; None if it is unsent or was cancelled."""
         return None if self.status == Status.CANCELLED else self.sent_on
 
@@ -287,9 +287,9 @@ class Dispatch(DepartmentScoped, SealableRow):
     @classmethod
     def owned_by(cls, departments: Iterable[int]) -> Q:
         """Return a Q for the dispatches of these departments, except audit documents, which no department approves."""
-        return Q(department__in=departments) & ~cls.of_desk(AUDIT)
+        return Q(department__in=departments) & ~cls.approval_group_filter(AUDIT)
 
     @classmethod
-    def of_desk(cls, desk: str) -> Q:
+    def approval_group_filter(cls, desk: str) -> Q:
         """Return a Q for the dispatches whose kind has this approval group (`desk`): OFFICE, COUNCIL or AUDIT."""
         return Q(kind__in=[code for code, kind in REGISTERED_KINDS.items() if kind.desk == desk])

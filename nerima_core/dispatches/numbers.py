@@ -9,7 +9,7 @@ from django.db.models import Model, Q
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.kinds import Options, PaperKind
-from nerima_core.dispatches.models import OUT, SUBMITTED, Dispatch
+from nerima_core.dispatches.models import ISSUED_STATUSES, SUBMITTED, Dispatch
 
 NUMBER = "document_number"
 
@@ -24,7 +24,7 @@ def last_number_note(desk: str, organ: str) -> str:
     for kind in kinds.every():
         if kind.desk == desk:
             is_typed |= kind.with_typed_number()
-    is_used = Q(status__in=OUT) | Q(approval__in=SUBMITTED)
+    is_used = Q(status__in=ISSUED_STATUSES) | Q(approval__in=SUBMITTED)
     has_number = ~Q(number="") | (~Q(private_number="") & Q(key__erased_at=None))
     used = Dispatch.objects.filter(is_typed, is_used, has_number, organ=organ)
     last = used.select_related("key").order_by("paper_day", "pk").last()

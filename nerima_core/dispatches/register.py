@@ -9,10 +9,10 @@ from django.db.models import Q
 from nerima_core.common import fiscal_year
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.kinds import Options, PaperKind
-from nerima_core.dispatches.models import OUT, Dispatch
+from nerima_core.dispatches.models import ISSUED_STATUSES, Dispatch
 
 
-def plain_number(number: str) -> str:
+def normalize_document_number(number: str) -> str:
     """Normalize a document number's character width and spaces, so that 「６総第 1号」 equals 「6総第1号」."""
     return "".join(unicodedata.normalize("NFKC", number).split())
 
@@ -23,13 +23,13 @@ def with_same_number(kind: PaperKind, row: Any, options: Options) -> Dispatch | 
     Documents of every kind are compared, within the draft's organ (実施機関) and fiscal year.
     """
     about = kind.describe(row, options)
-    if not (number := plain_number(about.number)):
+    if not (number := normalize_document_number(about.number)):
         return None
     year = fiscal_year.of(about.day)
     days = fiscal_year.first_day(year), fiscal_year.last_day(year)
-    rows = Dispatch.objects.filter(status__in=OUT, organ=about.organ, paper_day__range=days)
+    rows = Dispatch.objects.filter(status__in=ISSUED_STATUSES, organ=about.organ, paper_day__range=days)
     rows = rows.exclude(Q(number="") & Q(private_number="")).select_related("key").order_by("pk")
-    return next((one for one in rows if plain_number(one.shown_number) == number), None)
+    return next((one for one in rows if normalize_document_number(one.shown_number) == number), None)
 
 
 def reused_numbers(dispatches: Iterable[Dispatch]) -> set[int]:
@@ -37,20 +37,20 @@ def reused_numbers(dispatches: Iterable[Dispatch]) -> set[int]:
 
     One query covers all the fiscal years of `dispatches`, so the result may include other dispatches too.
     """
-    listed = [one for one in dispatches if one.status in OUT and one.shown_number]
+    listed = [one for one in dispatches if one.status in ISSUED_STATUSES and one.shown_number]
     if not listed:
         return set()
     years = [fiscal_year.of(one.paper_day) for one in listed]
     days = fiscal_year.first_day(min(years)), fiscal_year.last_day(max(years))
     users: dict[tuple[str, int, str], list[int]] = {}
-    for one in Dispatch.objects.filter(status__in=OUT, paper_day__range=days).select_related("key"):
+    for one in Dispatch.objects.filter(status__in=ISSUED_STATUSES, paper_day__range=days).select_related("key"):
         if one.number or (one.private_number and not (one.key and one.key.erased_at)):
-            series = one.organ, fiscal_year.of(one.paper_day), plain_number(one.shown_number)
+            series = one.organ, fiscal_year.of(one.paper_day), normalize_document_number(one.shown_number)
             users.setdefault(series, []).append(one.pk)
     return {pk for pks in users.values() if len(pks) > 1 for pk in pks}
 
 
-def marks_of(dispatches: Iterable[Dispatch]) -> dict[int, str]:
+def cancellation_labels(dispatches: Iterable[Dispatch]) -> dict[int, str]:
     """Return a warning label, by Dispatch pk, for each document whose decision, incident or meeting was cancelled.
 
     Runs one query per document kind.

@@ -24,7 +24,7 @@ def awaits_request(kind: str, row: Any) -> bool:
     return approval_mode() == Mode.IN_APPLICATION and not dispatch_for_draft(kinds.get(kind), row).approval
 
 
-def request_step(step: Step, issue_url: str, label: str = "決裁依頼", **fields: object) -> Step:
+def with_approval_request_button(step: Step, issue_url: str, label: str = "決裁依頼", **fields: object) -> Step:
     """Return `step` with a button that requests approval directly, without opening the issue page first.
 
     A step that has no button is returned unchanged.

@@ -12,7 +12,7 @@ from django.urls import reverse
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.approval_bundles import FOLLOWS_LEAD
 from nerima_core.dispatches.models import HAS_LAPSED, IN_FORCE, LAPSED, Approval, ApprovalPolicy, Dispatch, Status
-from nerima_core.dispatches.register import marks_of
+from nerima_core.dispatches.register import cancellation_labels
 from nerima_core.organization.models import Role
 from nerima_core.web.tasks import Priority, Task, TaskSource, register
 from nerima_core.web.tasks.keys import approval_key, case_key, paper_key
@@ -35,7 +35,7 @@ class Dispatches(TaskSource):
     counted_in, assumed_days, can_return = "dispatch_list", 1, True
 
     def tasks(self, items: list[Any]) -> list[Task]:
-        marks = marks_of(items)
+        marks = cancellation_labels(items)
         return [
             replace(self.task_of(row, marks.get(row.pk, "")), case=case_key(*kinds.of(row).case_of(row)))
             for row in items

@@ -18,7 +18,7 @@ from nerima_core.exchange import importing, registers
 from nerima_core.exchange.drafts import Draft, Outcome
 from nerima_core.exchange.errors import ColumnsMissing, NotConfirmed, RegisterChanged
 from nerima_core.exchange.importing import passwords, report, saved_mappings, unresolved_cells
-from nerima_core.exchange.importing.cell_outcomes import Fates
+from nerima_core.exchange.importing.cell_outcomes import CellOutcomes
 from nerima_core.exchange.importing.workbook_reader import ParsedImport
 from nerima_core.exchange.models import ImportReading, ImportRow, ImportRun, ImportSheetPart, RunState
 from nerima_core.exchange.options import Options
@@ -56,12 +56,12 @@ def check_run(run: ImportRun, *, actor: Actor, today: date, step: Step = no_step
         reading["signature"], options = saved_mappings.recall(register, books, options)
         reading["offered"] = saved_mappings.last_constants(register.code, reading["signature"])
         found = importing.interpret(register, books, options)
-        reading |= report.as_json(found) | {"lasting": saved_mappings.lasting(found)}
+        reading |= report.as_json(found) | {"lasting": saved_mappings.reusable_operations(found)}
         resource, checked = importing.check(register, found, options=options, today=today, step=step)
     except DomainError as refusal:
         missing = refusal.labels if isinstance(refusal, ColumnsMissing) else []
         return _refuse(run, str(refusal), actor, options, reading | {"missing": missing}, found)
-    fates = Fates(found, checked.drafts)
+    fates = CellOutcomes(found, checked.drafts)
     reading |= unresolved_cells.as_json(found, checked.drafts, fates, options)
     reading["options"] = {column.label: offered for column in resource.columns if (offered := column.widget.options())}
     reading |= {"unknown": list(report.unknown_values(checked.drafts)), "choices": report.choices_of(checked.drafts)}
@@ -202,7 +202,7 @@ def _is_taken(error: Exception) -> bool:
 def _refuse(
     run: ImportRun, message: str, actor: Actor, options: Options, reading: dict[str, Any], found: ParsedImport | None
 ) -> ImportRun:
-    fates = found and Fates(found, ())
+    fates = found and CellOutcomes(found, ())
     with transaction.atomic():
         run = locked_for_check(run)
         asked = unresolved_cells.as_json(found, (), fates, options, reading["missing"]) if fates else {}
@@ -221,7 +221,9 @@ def locked_for_check(run: ImportRun) -> ImportRun:
     return run
 
 
-def _keep_reading(run: ImportRun, options: Options, reading: dict[str, Any], fates: Fates | None, actor: Actor) -> None:
+def _keep_reading(
+    run: ImportRun, options: Options, reading: dict[str, Any], fates: CellOutcomes | None, actor: Actor
+) -> None:
     """The options are complete from now on: the import must read as the preview did, whatever is remembered later."""
     run.options = replace(options, is_complete=True).as_json()
     kept, _ = ImportReading.objects.get_or_create(run=run)
@@ -237,7 +239,7 @@ def _keep_reading(run: ImportRun, options: Options, reading: dict[str, Any], fat
         _remember(run, options, reading, actor)
 
 
-def _keep_rows(run: ImportRun, resource: RegisterResource, checked: Checked, fates: Fates) -> list[str]:
+def _keep_rows(run: ImportRun, resource: RegisterResource, checked: Checked, fates: CellOutcomes) -> list[str]:
     """The headings under which a row has anything to show."""
     run.found.all().delete()
     labels = set(checked.matched)
@@ -247,7 +249,7 @@ def _keep_rows(run: ImportRun, resource: RegisterResource, checked: Checked, fat
     return [column.label for column in resource.columns if column.label in labels and not column.readonly]
 
 
-def _row(run: ImportRun, resource: RegisterResource, draft: Draft, fates: Fates) -> Any:
+def _row(run: ImportRun, resource: RegisterResource, draft: Draft, fates: CellOutcomes) -> Any:
     values = resource.values_of(draft)
     return ImportRow(
         origin=fates.origin(draft, values),

@@ -28,8 +28,8 @@ from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from nerima_core.printing import glyphs, sheets
 from nerima_core.printing.batch import CHUNK, Volume, VolumeEntry
-from nerima_core.printing.glyphs import Missing
-from nerima_core.printing.render_pool import Press
+from nerima_core.printing.glyphs import UnprintableCharacter
+from nerima_core.printing.render_pool import RenderPool
 
 logger = logging.getLogger("exchange.batches")
 
@@ -87,7 +87,7 @@ class Prepared:
 
     words: str
     entry: VolumeEntry | None
-    missing: Sequence[Missing] = ()
+    missing: Sequence[UnprintableCharacter] = ()
     reason: str = ""
 
     @property
@@ -174,7 +174,7 @@ def work(job: Job, progress: Progress, *, code: str, pks: list[int], missing: st
     batch, day = _BATCHES[code], date.fromisoformat(today)
     made, done = volume(batch, len(pks), today=day), 0
     parts = list(batched(pks, CHUNK))
-    with Press() as press:
+    with RenderPool() as press:
         entries = (
             _entries(job, progress, batch, part, missing, day, date.fromisoformat(as_of or today)) for part in parts
         )

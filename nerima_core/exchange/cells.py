@@ -14,7 +14,7 @@ from typing import Any, Self
 from django.core.exceptions import ValidationError
 from import_export.widgets import Widget
 
-from nerima_core.common.fields import MAX_TYPED, refusal_of
+from nerima_core.common.fields import MAX_TYPED, date_validation_error
 from nerima_core.common.plausibility.kinds import ValueKind
 from nerima_core.common.tables.cp932 import same_text
 from nerima_core.common.text import name_key, search_key, strip_invisible, without_radicals
@@ -415,7 +415,7 @@ def _read_date(text: str, is_end: bool) -> Read[PartialDate]:
     try:
         return dates.read_date(text, is_end=is_end)
     except DateTextError as error:
-        raise refusal_of(error) from error
+        raise date_validation_error(error) from error
 
 
 @lru_cache(maxsize=4096)
@@ -426,7 +426,7 @@ def day_of(text: str) -> date | None:
     try:
         partial = dates.date_of(text)
     except DateTextError as error:
-        raise refusal_of(error) from error
+        raise date_validation_error(error) from error
     refuse_without_era(text)
     if partial.precision != Precision.DAY:
         raise ValidationError("年月日まで入力してください（例：令和4年1月24日）。")

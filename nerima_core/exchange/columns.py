@@ -10,7 +10,7 @@ from import_export.fields import Field
 from nerima_core.common.limits import MAX_TEXT
 from nerima_core.common.plausibility.kinds import ValueKind
 from nerima_core.common.tables.numeric_cells import FigureText
-from nerima_core.common.text import control_fault
+from nerima_core.common.text import control_character_error
 from nerima_core.exchange.cells import Answer, Choice, Day, PartialDay, Text, UnknownValueError, plain
 from nerima_core.exchange.drafts import Draft, Unknown
 
@@ -66,7 +66,7 @@ class Column(Field):
             return
         if instance.record and (fault := instance.record.faults.get(self.label)):
             raise ValueError(fault)
-        if fault := control_fault(str(row[self.label] or "")):
+        if fault := control_character_error(str(row[self.label] or "")):
             raise ValueError(fault)
         try:
             instance.values[self.attribute] = self.widget.clean(row[self.label], row, draft=instance)

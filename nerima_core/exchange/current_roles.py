@@ -22,7 +22,7 @@ QUESTION = (
 )
 
 
-class PresentRoles:
+class CurrentRoles:
     """Asks whether a user's current roles end or continue when an import adds another, and collects those that end.
 
     `roles` maps each user's primary key to that user's role assignments.
@@ -41,7 +41,7 @@ class PresentRoles:
 
         A management command only reports the question, and leaves the current roles unchanged.
         """
-        if not (held := self._left_open(draft, user)):
+        if not (held := self._overlapping_roles(draft, user)):
             return
         first = draft.target("valid_from")
         words = "、".join(f"{row.department.full_name} {row.title}" for row in held)
@@ -77,7 +77,7 @@ class PresentRoles:
                 row.valid_to = day
         return list(self.ending)
 
-    def _left_open(self, draft: Draft, user: User) -> list[Assignment]:
+    def _overlapping_roles(self, draft: Draft, user: User) -> list[Assignment]:
         """Return the user's assignments in another department or role that would overlap with the imported one.
 
         End dates that the same file sets are taken into account.

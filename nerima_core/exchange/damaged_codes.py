@@ -6,7 +6,7 @@ from nerima_core.common.plausibility.codes import KnownCodes, is_converted
 from nerima_core.common.plausibility.kinds import ValueKind
 from nerima_core.exchange.columns import Column
 from nerima_core.exchange.drafts import Draft, Unknown
-from nerima_core.exchange.plausibility_questions import ADVICE, Asked, is_stored
+from nerima_core.exchange.plausibility_questions import ADVICE, Asked, will_be_stored
 from nerima_core.exchange.questions import Question
 
 # The attributes that store a code exactly as entered. Any other code must match an existing row.
@@ -24,7 +24,7 @@ def questions(drafts: Sequence[Draft], column: Column, stored_codes: Iterable[st
     known = KnownCodes(stored_codes)
     for draft in drafts:
         text = draft.values.get(column.attribute)
-        if not text or not isinstance(text, str) or not is_stored(draft, column.label):
+        if not text or not isinstance(text, str) or not will_be_stored(draft, column.label):
             continue
         if draft.record and column.label in draft.record.corrected:
             continue

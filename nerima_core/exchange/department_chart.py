@@ -81,7 +81,7 @@ def _has_gap(above: Record, below: Record) -> bool:
     return below.place.number != above.place.number + (1 if above.place.part else bottom - top + 1)
 
 
-def _stray_lines(records: Sequence[Record]) -> set[str]:
+def _page_titles(records: Sequence[Record]) -> set[str]:
     """Return the texts that are alone in their row, in the section (課) column, and look like page titles."""
     names = [_lone_section(record) for record in records]
     counts = Counter(filter(None, names))
@@ -125,9 +125,9 @@ class Chart:
 
         The other cells of a chart row go to its lowest unit.
         """
-        strays = _stray_lines(records)
+        strays = _page_titles(records)
         for record in chain.from_iterable(map(_each_section, records)):
-            if doubted := self._doubted(record, strays):
+            if doubted := self._doubtful_name_row(record, strays):
                 yield doubted
                 continue
             units = self._with_organ(record, self._units(record))
@@ -141,7 +141,7 @@ class Chart:
                     row = self._row(record, level, name, parent, standing, is_lowest=is_lowest)
                     row.stands_for = {KIND: "", NAME: level, PARENT: units[len(path) - 2][0] if parent else ORGAN}
                     row.stands_for = {key: own.get(label, label) for key, label in row.stands_for.items()}
-                    yield _asking(row, question) if question else row
+                    yield _with_open_question(row, question) if question else row
                 elif is_lowest:
                     continue  # a section (課) is repeated in the row of each of its teams (係)
                 self.seen.add(path)
@@ -150,7 +150,7 @@ class Chart:
             if not units:
                 yield replace(record, cells={KIND: "", PARENT: "", NAME: ""})
 
-    def _doubted(self, record: Record, strays: set[str]) -> Record | None:
+    def _doubtful_name_row(self, record: Record, strays: set[str]) -> Record | None:
         """Return a row that only asks whether a new name in `record` is really a unit, or None if no name is doubtful.
 
         The name may be a title or a note, so no units are placed under it.
@@ -259,7 +259,7 @@ class Chart:
         return row
 
 
-def _asking(row: Record, question: Question) -> Record:
+def _with_open_question(row: Record, question: Question) -> Record:
     """Attach `question` to the row, and blank the row's parent unit until the question is answered."""
     row.cells[PARENT], row.questions = "", [*row.questions, question]
     row.remarks = [remark for remark in row.remarks if remark.column != PARENT]

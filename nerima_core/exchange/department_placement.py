@@ -19,7 +19,7 @@ _UPPER = (DepartmentKind.BUREAU, DepartmentKind.DIVISION)
 _OTHER_HEAD = re.compile("[市町村]長|知事")
 
 
-class Places:
+class DepartmentPlacement:
     """The matches between an organization chart's new rows and departments that were registered provisionally.
 
     `placed` maps a row's line to the department that it means. `questions` maps a line to a question if that is

@@ -17,7 +17,7 @@ from nerima_core.exchange import plausibility_questions
 from nerima_core.exchange.cells import Answer, Choice, Day, Name, Text, Value, day_of, plain
 from nerima_core.exchange.columns import Column, model_column
 from nerima_core.exchange.department_paths import path_column, spread_paths
-from nerima_core.exchange.department_placement import Places
+from nerima_core.exchange.department_placement import DepartmentPlacement
 from nerima_core.exchange.department_tree import ABOVE, Coming, DepartmentTree, Unit
 from nerima_core.exchange.departments import DepartmentBook, key_of
 from nerima_core.exchange.drafts import Draft
@@ -28,7 +28,7 @@ from nerima_core.exchange.rows import Record
 from nerima_core.exchange.versioned import ID, id_text, is_number
 from nerima_core.history.bulk import create_all_as, save_all_as
 from nerima_core.history.write_context import Actor
-from nerima_core.organization.department_edits import BY_REORGANISATION, CORRECTABLE, refusals
+from nerima_core.organization.department_edits import BY_REORGANISATION, CORRECTABLE, edit_errors
 from nerima_core.organization.models import Department, DepartmentKind
 from nerima_core.organization.models.departments import NAMESAKE
 
@@ -171,7 +171,7 @@ class DepartmentResource(RegisterResource):
             for line, row in rows:
                 self._note_parent(line, row)
         units = [self.units[line] for line, row in rows if line in self.units and self._is_present(row)]
-        self.places = Places(self.tree, units, self.options.values.get(chart.PARENT, {}))
+        self.places = DepartmentPlacement(self.tree, units, self.options.values.get(chart.PARENT, {}))
 
     def _is_present(self, row: Any) -> bool:
         try:
@@ -247,7 +247,7 @@ class DepartmentResource(RegisterResource):
     def twins_asked(self) -> plausibility_questions.Asked:
         """Among the departments that have not ended."""
         names = [row.name for row in self.book.rows.values() if row.valid_to is None or row.valid_to > self.today]
-        return plausibility_questions.of_twins(self.drafts, self.fields["name"], names)
+        return plausibility_questions.near_duplicate_questions(self.drafts, self.fields["name"], names)
 
     def title_of(self, draft: Draft, row: Any) -> str:
         """The name."""
@@ -277,7 +277,7 @@ class DepartmentResource(RegisterResource):
 
     def _faults_in_use(self, draft: Draft, unit: Department) -> Faults:
         """What 編集 refuses is refused, and what it asks about is asked."""
-        faults = {name: [words] for name, words in refusals(draft.standing, unit).items()}
+        faults = {name: [words] for name, words in edit_errors(draft.standing, unit).items()}
         for column in self.columns:
             name = column.attribute
             if column.label not in draft.changed_labels or name in faults or draft.line in self.places.placed:

@@ -15,7 +15,7 @@ from nerima_core.exchange.cells import Choices, Day
 from nerima_core.exchange.columns import Column
 from nerima_core.exchange.importing.column_mapping import GUESSED, VERDICTS, looks_sensitive
 from nerima_core.exchange.importing.workbook_reader import BESIDE
-from nerima_core.exchange.options import TAKEABLE, Options
+from nerima_core.exchange.options import OVERRIDABLE_EXCLUSIONS, Options
 from nerima_core.exchange.versioned import ID
 
 ASIDE = "取り込まない"
@@ -102,7 +102,7 @@ class ColumnsForm(ProjectForm):
         self._add_constants()
         self.sheet_names = report.get("sheets", [])
         counts = report.get("omitted_counts", {})
-        takeable = [(why.value, why.label) for why in TAKEABLE if why in counts or why in options.taken]
+        takeable = [(why.value, why.label) for why in OVERRIDABLE_EXCLUSIONS if why in counts or why in options.taken]
         self._offer("sheets", [(name, name) for name in self.sheet_names] * (len(self.sheet_names) > 1))
         self._offer("taken", takeable)
         if not any(source["heading"] == ID for source in self.sources):

@@ -22,7 +22,7 @@ class LeftOut(models.TextChoices):
     CHOSEN = "chosen", "指定による除外"
 
 
-TAKEABLE = (LeftOut.STRUCK, LeftOut.HIDDEN, LeftOut.EXAMPLE, LeftOut.TOTAL)
+OVERRIDABLE_EXCLUSIONS = (LeftOut.STRUCK, LeftOut.HIDDEN, LeftOut.EXAMPLE, LeftOut.TOTAL)
 
 
 @dataclass(frozen=True)
@@ -32,7 +32,7 @@ class Options:
     columns      file heading → register heading; an empty one excludes the column
     constants    register heading → a value for all rows in which that column is missing or empty
     values       register heading → a value in the file → the value that it means
-    taken        the kinds of `TAKEABLE` rows that are imported after all
+    taken        the kinds of `OVERRIDABLE_EXCLUSIONS` rows that are imported after all
     skipped      the sheets that are not read
     header_row   the row at which the header begins on every sheet; None detects it from the headings
     corrects     whether a record ID (管理番号) identifies its entry even if nothing else in the row matches

@@ -10,8 +10,8 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from datetime import date
 
-from nerima_core.common.plausibility.kinds import ValueKind, doubt
-from nerima_core.common.plausibility.near_duplicates import Twins
+from nerima_core.common.plausibility.kinds import ValueKind, implausibility_warning
+from nerima_core.common.plausibility.near_duplicates import NearDuplicateIndex
 from nerima_core.common.plausibility.outliers import outliers, stray_figures
 from nerima_core.common.text import name_key
 from nerima_core.common.values import counts, dates
@@ -35,11 +35,11 @@ _ERA_DAY = re.compile(r"\d(?:0[1-9]|1[0-2])(?:0[1-9]|[12]\d|3[01])")  # 30401 fo
 _NUMBER = re.compile(counts.NUMBER)
 
 
-def of_values(drafts: Sequence[Draft], column: Column) -> Asked:
+def implausible_value_questions(drafts: Sequence[Draft], column: Column) -> Asked:
     """Yield (draft, question) for each value in `column` that is implausible, by itself or compared with the others."""
     label, kind = column.label, column.kind
     cells = [(draft, text) for draft in drafts if draft.record and (text := draft.record.cells.get(label))]
-    sizes = [_size(draft, column, text) for draft, text in cells] if kind in _GAPS else [None] * len(cells)
+    sizes = [_magnitude(draft, column, text) for draft, text in cells] if kind in _GAPS else [None] * len(cells)
     far = outliers([size for size in sizes if size is not None], _GAPS.get(kind, 0))
     is_prose = kind in (ValueKind.NAME, ValueKind.TEXT) and label != "備考"  # the remarks column may contain anything
     strays = stray_figures([text for _, text in cells]) if is_prose else set()
@@ -48,11 +48,11 @@ def of_values(drafts: Sequence[Draft], column: Column) -> Asked:
     # a synonym such as 利用事務 may be a real name
     headings = {label, *(word for word in column.also if is_party or "名" in word)}
     for (draft, text), size in zip(cells, sizes, strict=True):
-        if not is_stored(draft, label) or label in draft.record.corrected or label in draft.record.given:
+        if not will_be_stored(draft, label) or label in draft.record.corrected or label in draft.record.given:
             continue
         value = draft.values.get(column.attribute)
         read = without_contact(text).value if kind is ValueKind.ORGANISATION else text
-        words = doubt(value if is_party and isinstance(value, str) else read.strip(), kind)
+        words = implausibility_warning(value if is_party and isinstance(value, str) else read.strip(), kind)
         words = words or column.widget.doubt(text)
         if not words and column.required and text in headings:
             words = HEADING.format(text=text)
@@ -78,13 +78,13 @@ def _era_days(typed: Iterable[str]) -> set[str]:
     return serials if all(map(_ERA_DAY.fullmatch, serials)) else set()
 
 
-def is_stored(draft: Draft, label: str) -> bool:
+def will_be_stored(draft: Draft, label: str) -> bool:
     if draft.faults and any(fault.column == label for fault in draft.faults):
         return False
     return draft.is_new or label in draft.changed_labels
 
 
-def _size(draft: Draft, column: Column, text: str) -> float | None:
+def _magnitude(draft: Draft, column: Column, text: str) -> float | None:
     """Return a cell's magnitude for outlier detection: a date's year, or a count's base-10 logarithm; else None."""
     if column.kind is ValueKind.COUNT:
         found = _NUMBER.search(counts.folded(text.split("｜")[:2][-1][:100]))
@@ -97,7 +97,7 @@ def _size(draft: Draft, column: Column, text: str) -> float | None:
     return day.year if isinstance(day, date) else None
 
 
-def of_twins(
+def near_duplicate_questions(
     drafts: Sequence[Draft],
     column: Column,
     known: Iterable[str],
@@ -113,9 +113,11 @@ def of_twins(
     """
     stored = {key(name): name for name in known}
     names = [(draft, name, key(name)) for draft in drafts if (name := draft.target(column.attribute))]
-    new = [(draft, name, own) for draft, name, own in names if is_stored(draft, column.label) and own not in stored]
+    new = [
+        (draft, name, own) for draft, name, own in names if will_be_stored(draft, column.label) and own not in stored
+    ]
     listed = {own for _, _, own in names} if is_list and new else set()
-    twins, found = Twins(bare, of_persons=column.kind is ValueKind.PERSON), dict[str, str]()
+    twins, found = NearDuplicateIndex(bare, of_persons=column.kind is ValueKind.PERSON), dict[str, str]()
     for own, name in stored.items() if new else ():
         twins.add(name, with_slips=own not in listed)
     for draft, name, own in new:
@@ -128,10 +130,11 @@ def of_twins(
             yield draft, Question(column.label, TWIN.format(name=name[:60], twin=twin[:60]), is_risky=True)
 
 
-def of_twins_within(
+def near_duplicate_questions_by_owner(
     owner: str, drafts: Sequence[Draft], column: Column, known: Iterable[tuple[int, str]], key: Callable[[str], str]
 ) -> Asked:
-    """Yield questions about near-duplicate names like `of_twins`, but compare only names with the same owner.
+    """Yield questions about near-duplicate names like `near_duplicate_questions`, but compare only names with the same
+    owner.
 
     `owner` is the attribute that holds a department or a council body. `known` has (owner's pk, name) pairs.
     """
@@ -141,4 +144,4 @@ def of_twins_within(
     for pk, name in known:
         names[pk].append(name)
     for pk, own in rows.items():
-        yield from of_twins(own, column, names[pk], key=key)
+        yield from near_duplicate_questions(own, column, names[pk], key=key)

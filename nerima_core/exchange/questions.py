@@ -19,7 +19,7 @@ class Question:
     is_risky   whether the guess could store a wrong value, which makes the row an error; other questions are only
                noted by a command, unless it runs with `--strict`
     topic      groups similar questions, to be answered together; defaults to the message, or for a question that
-               is not risky to its `wording`
+               is not risky to its `message_pattern`
     value      the text in question; `choices` are its possible meanings, and the answer maps it to one of them
     is_lasting whether the answer also applies to all similar questions in the next file of the same shape
     may_leave  whether the row may not be an entry at all, and can be excluded
@@ -37,7 +37,7 @@ class Question:
     @property
     def key(self) -> str:
         """A hash that identifies this question and similar ones in forms and stored answers. It quotes no file text."""
-        return digest(self.column, self.topic or (self.message if self.is_risky else wording(self.message)))
+        return digest(self.column, self.topic or (self.message if self.is_risky else message_pattern(self.message)))
 
     @property
     def lasting_key(self) -> str:
@@ -58,7 +58,7 @@ class Question:
         return {"row": row, "column": self.column, "message": self.message}
 
 
-def wording(message: str) -> str:
+def message_pattern(message: str) -> str:
     """Return the message without its 「quoted」 parts and numbers, so that similar messages compare equal."""
     return _PARTICULARS.sub("", message)
 

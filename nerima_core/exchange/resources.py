@@ -181,7 +181,11 @@ class RegisterResource(Resource):
 
     def _doubt(self, columns: Sequence[Column]) -> None:
         """What does not look like its kind holds its row, until the clerk corrects or accepts it."""
-        asked = (plausibility_questions.of_values(self.drafts, column) for column in columns if not column.readonly)
+        asked = (
+            plausibility_questions.implausible_value_questions(self.drafts, column)
+            for column in columns
+            if not column.readonly
+        )
         codes = (damaged_codes.questions(self.drafts, column, self.stored_codes(column)) for column in columns)
         for draft, question in chain(*codes, *asked, self.twins_asked()):
             if not self.options.accepts(question):

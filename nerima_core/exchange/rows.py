@@ -161,7 +161,7 @@ def correct(records: Sequence[Record], corrections: Sequence[Mapping[str, Any]])
         record.remarks = [*(remark for remark in record.remarks if remark.column != label), Remark(label, CORRECTED)]
 
 
-def correction_words(correction: Mapping[str, Any]) -> str:
+def correction_label(correction: Mapping[str, Any]) -> str:
     """Return a Japanese label for the cell that a correction changes, such as 「5行目の登録年月日」."""
     place = RowLocation(correction.get("sheet", ""), correction["row"])
     return f"{place}行目{'（同じ値の行を含む）' if correction.get('alike') else ''}の{correction['column']}"

@@ -12,7 +12,7 @@ from nerima_core.common.tables.budget import Budget
 from nerima_core.common.tables.datatypes import TableError
 from nerima_core.common.tables.decoding import decode
 from nerima_core.common.tables.limits import AT_ONCE
-from nerima_core.common.tables.reader import is_short
+from nerima_core.common.tables.reader import is_quick_to_read
 from nerima_core.common.tables.sheets import Book
 from nerima_core.exchange import importing, registers
 from nerima_core.exchange.applying import ACTION, apply_run, books_of, check_run, forget_cells, locked, locked_for_check
@@ -284,4 +284,4 @@ def _is_long(files: Sequence[StoredFile]) -> bool:
 
 
 def _holds_much(files: Sequence[StoredFile]) -> bool:
-    return not is_short((stored.name, content_of(stored)) for stored in files)
+    return not is_quick_to_read((stored.name, content_of(stored)) for stored in files)

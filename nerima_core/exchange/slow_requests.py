@@ -109,7 +109,7 @@ class SlowRequestMiddleware(Middleware):
         except ValueError:
             return None  # not a job key, but a list filter that is also named "result"
         try:
-            return _kept_response(PrivateFolder.of(request.user, key), request.path_info)
+            return _stored_response(PrivateFolder.of(request.user, key), request.path_info)
         except Expired:
             return render(request, "409.html", {"message": _EXPIRED}, status=410)
 
@@ -166,7 +166,7 @@ def _call_view(request: Any, user: User) -> Any:
     return response.render() if hasattr(response, "render") else response
 
 
-def _kept_response(folder: PrivateFolder, path: str) -> HttpResponse:
+def _stored_response(folder: PrivateFolder, path: str) -> HttpResponse:
     head, content = folder.read_json("response"), folder.read("content")
     if head is None or content is None or head["path"] != path:
         raise Expired

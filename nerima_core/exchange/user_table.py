@@ -13,7 +13,7 @@ from nerima_core.common.municipality import localize, localize_lazy
 from nerima_core.common.plausibility.kinds import ValueKind
 from nerima_core.exchange.cells import Answer, Choice, Day, Text, Value, plain
 from nerima_core.exchange.columns import Column, model_column
-from nerima_core.exchange.current_roles import ANSWERS, LABEL, PresentRoles
+from nerima_core.exchange.current_roles import ANSWERS, LABEL, CurrentRoles
 from nerima_core.exchange.departments import HEADINGS, DepartmentName
 from nerima_core.exchange.drafts import Change, Draft, Fault, Outcome, Remark
 from nerima_core.exchange.lives import ACTION, Faults
@@ -344,7 +344,7 @@ class UserResource(RegisterResource):
 
     def check_together(self) -> None:
         """Somebody stays an administrator, as `write` asks once more; told at the rows that take the charge away."""
-        self.present_roles = PresentRoles(self.charges, self.drafts, self.options, self.today)
+        self.present_roles = CurrentRoles(self.charges, self.drafts, self.options, self.today)
         for draft in self.drafts:
             if draft.outcome == Outcome.NEW and (user := self.users.get(draft.target("username"))):
                 self.present_roles.ask(draft, user)

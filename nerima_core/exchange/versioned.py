@@ -209,7 +209,7 @@ class VersionedResource(VersionStates):
     def twins_asked(self) -> plausibility_questions.Asked:
         """Names that are nearly those of their department's entries; one statement."""
         known = self.get_queryset().values_list("department", "name")
-        return plausibility_questions.of_twins_within(
+        return plausibility_questions.near_duplicate_questions_by_owner(
             "department", self.drafts, self.fields["name"], known, spelling_key
         )
 

@@ -13,12 +13,12 @@ BLOCK = 64 * 1024
 _END = b"\x80"  # marks the start of the padding, followed by zeros (ISO/IEC 7816-4)
 
 
-def seal(content: bytes, key: CaseKey) -> bytes:
+def encrypt_padded(content: bytes, key: CaseKey) -> bytes:
     """Pad `content` to a multiple of BLOCK and encrypt it with the case key. Raises CaseKeyErased or WardKeyMissing."""
     return key.encrypt_bytes(content + _END + bytes(-(len(content) + 1) % BLOCK))
 
 
-def unseal(sealed: bytes, key: CaseKey, name: str) -> bytes:
+def decrypt_padded(sealed: bytes, key: CaseKey, name: str) -> bytes:
     """Decrypt `sealed` with the case key and remove the padding.
 
     Raises CaseKeyErased or WardKeyMissing if the key is unavailable, and ContentChanged, naming the file `name`, if the

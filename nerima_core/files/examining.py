@@ -10,7 +10,7 @@ from itertools import islice
 from typing import Any, NamedTuple
 
 from nerima_core.common import file_formats
-from nerima_core.common.tables.archives import OLE, ZIP, has_too_many_parts, is_locked
+from nerima_core.common.tables.archives import OLE, ZIP, has_too_many_parts, is_password_protected
 from nerima_core.common.tables.budget import Budget, OverBudget
 from nerima_core.common.tables.datatypes import TableError
 from nerima_core.common.tables.decoding import decode
@@ -60,7 +60,7 @@ def examine(name: str, content: bytes, purpose: Purpose) -> Examined:
     if FileType.XLS in purpose.types and name.lower().endswith(".xls") and found in TABLES:
         # A table that a business system calls .xls. Kept as one, it is never shown as a page.
         return Examined(FileType.XLS, _EXAMINERS[found](name, content))
-    if found is None and is_locked(content):
+    if found is None and is_password_protected(content):
         raise LockedFile(name)
     if found is None:
         raise WrongType(name, purpose.types, file_formats.format_name(content))

@@ -55,7 +55,7 @@ def register(code: str, *, issued_on: Callable[[Any], date | None], numbers_unke
     migrated from paper and so never went out in this layout.
     """
     _ISSUED_ON[code] = issued_on
-    output.serve_issued(code, partial(_serve, code, numbers_unkept))
+    output.register_issued_pdf_source(code, partial(_serve, code, numbers_unkept))
 
 
 def register_stored(code: str, *, file: Callable[[Any], StoredFile | None]) -> None:
@@ -66,7 +66,7 @@ def register_stored(code: str, *, file: Callable[[Any], StoredFile | None]) -> N
     def serve(row: Any, allow_missing: bool) -> bytes | None:
         return services.content_of(stored) if (stored := file(row)) else None
 
-    output.serve_issued(code, serve)
+    output.register_issued_pdf_source(code, serve)
 
 
 def keep(code: str, row: Any, *, actor: Actor, key: CaseKey | None = None) -> KeptPaper:
@@ -78,21 +78,21 @@ def keep(code: str, row: Any, *, actor: Actor, key: CaseKey | None = None) -> Ke
     paper = KeptPaper(sheet=code, row=row.pk, title=sheets.get(code).label(row)[:_TITLE_LENGTH], key=key)
     paper.store_as(actor, action=ACTION)
     if _prints_at_commit.get():
-        transaction.on_commit(lambda: _print_owed(paper), robust=True)
+        transaction.on_commit(lambda: _render_if_outstanding(paper), robust=True)
     return paper
 
 
-def keep_sealed(code: str, row: Any, pdf: bytes, *, key: CaseKey, purpose: str, actor: Actor) -> StoredFile | None:
+def keep_encrypted(code: str, row: Any, pdf: bytes, *, key: CaseKey, purpose: str, actor: Actor) -> StoredFile | None:
     """Archive `pdf` encrypted with `key` and return its file, for a row that refers to the file (`register_stored`).
 
-    `str(row)` is stored unencrypted. `purpose` decides who may download the file, and must have `unsealed` as its
-    `opens`.
+    `str(row)` is stored unencrypted. `purpose` decides who may download the file, and must have `decrypted_content` as
+    its `opens`.
     """
     paper = KeptPaper(sheet=code, row=row.pk, title=str(row)[:_TITLE_LENGTH], key=key).save_as(actor, action=ACTION)
     return _store(paper, pdf, has_substitutes=False, sealed_for=purpose).file
 
 
-def unsealed(stored: StoredFile) -> bytes:
+def decrypted_content(stored: StoredFile) -> bytes:
     """Return the decrypted content of an archived PDF's file.
 
     Raises CaseKeyErased, WardKeyMissing, Discarded or ContentChanged.
@@ -120,10 +120,10 @@ def keep_again(code: str, row: Any, key: int | None, *, actor: Actor) -> None:
     paper.save_as(actor, action=ACTION)
 
 
-def printed_later() -> AbstractContextManager[object]:
+def deferred_rendering() -> AbstractContextManager[object]:
     """Return a context manager in which PDFs to be archived are not rendered at the commit.
 
-    `print_owed` or the first download renders them instead.
+    `render_outstanding` or the first download renders them instead.
     """
     return _prints_at_commit.set(False)
 
@@ -142,7 +142,7 @@ def content_of(paper: KeptPaper) -> bytes:
         raise ContentChanged(paper.title)
     content = services.raw_content(paper.file)
     if paper.key is not None:
-        content = encryption.unseal(content, paper.key, paper.title)
+        content = encryption.decrypt_padded(content, paper.key, paper.title)
     if _digest(content, paper.key) != paper.digest:
         raise ContentChanged(paper.title)
     return content
@@ -158,12 +158,14 @@ def discard_under(key: CaseKey, *, action: str, actor: Actor, at: datetime) -> l
     return services.discard(files_under(key), action=action, actor=actor, at=at)
 
 
-def print_owed(**lookup: object) -> None:
+def render_outstanding(**lookup: object) -> None:
     """Render and archive the outstanding PDFs of issued documents, filtered by `lookup`.
 
     If one fails, the others are still rendered, and the first error is then raised.
     """
-    error_isolation.each(KeptPaper.objects.filter(file=None, key__erased_at=None, **lookup).order_by("pk"), _print_owed)
+    error_isolation.each(
+        KeptPaper.objects.filter(file=None, key__erased_at=None, **lookup).order_by("pk"), _render_if_outstanding
+    )
 
 
 def _serve(code: str, numbers_unkept: bool, row: Any, allow_missing: bool) -> bytes | None:
@@ -173,12 +175,12 @@ def _serve(code: str, numbers_unkept: bool, row: Any, allow_missing: bool) -> by
     paper = _last(code, row.pk)
     if paper is None:  # issued before PDFs were kept, or on paper
         with document_info.using(day=day, numbers_pages=numbers_unkept):
-            return output.print_anew(sheet, row, day, allow_missing)
+            return output.print_from_current_data(sheet, row, day, allow_missing)
     if paper.file is None:
         paper = _print(paper, row, day)
     if paper.has_substitutes and not allow_missing:
         # called only to raise MissingGlyphs, which names the characters
-        output.print_anew(sheet, row, day, allow_missing=False)
+        output.print_from_current_data(sheet, row, day, allow_missing=False)
         raise MissingGlyphs([])  # a font installed since then has all the characters
     return content_of(paper)
 
@@ -187,7 +189,7 @@ def _last(code: str, pk: int) -> KeptPaper | None:
     return KeptPaper.objects.filter(sheet=code, row=pk).select_related("file", "key").order_by("-pk").first()
 
 
-def _print_owed(paper: KeptPaper) -> None:
+def _render_if_outstanding(paper: KeptPaper) -> None:
     """Render and store an outstanding PDF, unless that is done already or its document was withdrawn or
     issued again.
     """
@@ -195,7 +197,7 @@ def _print_owed(paper: KeptPaper) -> None:
     row = sheet.queryset().filter(pk=paper.row).first()
     if last is None or last != paper or last.file or row is None or not (day := _ISSUED_ON[paper.sheet](row)):
         return
-    with municipality.holding(reads_on_demand=True):
+    with municipality.cache_scope(reads_on_demand=True):
         if sheet.complete is not None:
             sheet.complete([row], day)
         _print(last, row, day)
@@ -205,9 +207,13 @@ def _print(paper: KeptPaper, row: Any, day: date) -> KeptPaper:
     sheet = sheets.get(paper.sheet)
     with document_info.using(day=day):
         try:
-            return _store(paper, output.print_anew(sheet, row, day, allow_missing=False), has_substitutes=False)
+            return _store(
+                paper, output.print_from_current_data(sheet, row, day, allow_missing=False), has_substitutes=False
+            )
         except MissingGlyphs:
-            return _store(paper, output.print_anew(sheet, row, day, allow_missing=True), has_substitutes=True)
+            return _store(
+                paper, output.print_from_current_data(sheet, row, day, allow_missing=True), has_substitutes=True
+            )
 
 
 @transaction.atomic
@@ -219,7 +225,7 @@ def _store(paper: KeptPaper, pdf: bytes, *, has_substitutes: bool, sealed_for: s
     paper = KeptPaper.objects.select_for_update().get(pk=paper.pk)
     if paper.file is not None:
         return paper
-    content, purpose = (encryption.seal(pdf, paper.key), sealed_for) if paper.key else (pdf, PLAIN)
+    content, purpose = (encryption.encrypt_padded(pdf, paper.key), sealed_for) if paper.key else (pdf, PLAIN)
     name = services.plain_name(safe_name(f"{paper.title}.pdf"))
     paper.file = services.put(name, content, kind=FileType.PDF, is_active=False, actor=SYSTEM, purpose=purpose)
     return paper.store_as(SYSTEM, action=ACTION, digest=_digest(pdf, paper.key), has_substitutes=has_substitutes)

@@ -69,7 +69,11 @@ def _is_untitled_name(text: str, start: int, end: int, lexicon: Lexicon) -> bool
     word = text[start:end]
     if re.search("(?<![A-Za-z])[a-z]|(?:さん|様|氏)$", word):
         return False
-    if has_title(text, end) or names.is_in_title(text, start, end, lexicon) or names.is_institution(text, end):
+    if (
+        has_title(text, end)
+        or names.is_in_organization_or_law_name(text, start, end, lexicon)
+        or names.is_institution(text, end)
+    ):
         return False
     if re.search(rf"[{KANJI}]$", text[:start]) and not names.is_introduced(text[:start]):
         return False

@@ -28,7 +28,7 @@ class DigestStorage(FileSystemStorage):
     def _save(self, name: str, content: Any) -> str:
         path = Path(self.path(name))
         path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-        with temp_files.whole_file(path) as file:
+        with temp_files.atomic_file(path) as file:
             for chunk in content.chunks():
                 file.write(chunk)
         return name

@@ -31,7 +31,7 @@ class Action:
     effect: Effect = Effect.ACT
 
 
-class Untyped(str):
+class DefaultReason(str):
     """An action's label used as the default reason. The type distinguishes it from the same text entered by a user."""
 
 
@@ -47,7 +47,7 @@ def register(code: str, label: str, *, needs_reason: bool = False, effect: Effec
     _ACTIONS[code] = Action(code, label, needs_reason, effect)
 
 
-def is_accessory(code: str) -> bool:
+def is_incidental(code: str) -> bool:
     """Return whether the action is a read or a side effect, rather than the main thing that a user did in a request."""
     return code in _ACCESSORIES or (code in _ACTIONS and _ACTIONS[code].effect is Effect.LOOK)
 
@@ -79,10 +79,10 @@ def reason_or_label(code: str, reason: str) -> str:
     text = reason.strip()
     if action.needs_reason and not text:
         raise ReasonRequired(label(code))
-    return text or Untyped(label(code))
+    return text or DefaultReason(label(code))
 
 
-def typed_reason(code: str, action_label: str, reason: str) -> str:
+def entered_reason(code: str, action_label: str, reason: str) -> str:
     """Return the stored reason, or "" if it is only the action's label used as a default.
 
     An action that requires a reason never has the default.

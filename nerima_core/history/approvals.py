@@ -9,11 +9,11 @@ from nerima_core.history.models import TrackedModel
 Line = tuple[str, str]
 SIGNATURES = ("提出者", "課長の承認")
 LAST_RETURN = "前回の差戻し"
-_TOLD = ("action", "actor_name", "history_date", "history_change_reason")
+_ENTRY_FIELDS = ("action", "actor_name", "history_date", "history_change_reason")
 
 
-def _typed(action: str, reason: str) -> str:
-    return actions.typed_reason(action, actions.label(action), reason)
+def _entered_reason(action: str, reason: str) -> str:
+    return actions.entered_reason(action, actions.label(action), reason)
 
 
 def change_reasons(versions: Sequence[TrackedModel]) -> list[Line]:
@@ -26,11 +26,11 @@ def change_reasons(versions: Sequence[TrackedModel]) -> list[Line]:
     for model in dict.fromkeys(type(one) for one in versions):
         begun = model.history.filter(id__in=[one.pk for one in versions if type(one) is model], history_type="+")
         changes = begun.filter(replaces__isnull=False, ends_on=None).order_by("history_id")
-        reasons += (_typed(*one) for one in changes.values_list("action", "history_change_reason"))
+        reasons += (_entered_reason(*one) for one in changes.values_list("action", "history_change_reason"))
     return [("変更の理由", one) for one in dict.fromkeys(reasons) if one]
 
 
-def as_returned[Row: TrackedModel](rows: Sequence[Row], returns: Collection[str]) -> dict[Row, Row]:
+def states_at_last_return[Row: TrackedModel](rows: Sequence[Row], returns: Collection[str]) -> dict[Row, Row]:
     """Return a dict from each row to its state when it was last sent back (差戻し) by one of the actions `returns`.
 
     Rows that were never sent back are omitted. Takes one query per table.
@@ -58,9 +58,9 @@ def approval_lines(
     writes = row.history.filter(action__in=[*hands_on, approves, *returns]).order_by("-history_id")
     lines: list[Line] = []
     approval = "承認待ち" if status == "awaiting_head" else "なし（このシステムでは承認を経ていません）"
-    for action, name, when, reason in writes.values_list(*_TOLD):
+    for action, name, when, reason in writes.values_list(*_ENTRY_FIELDS):
         # the reason records any approval (決裁) on paper
-        text = f"{name}（{moment_text(when)}）\n{_typed(action, reason)}".strip()
+        text = f"{name}（{moment_text(when)}）\n{_entered_reason(action, reason)}".strip()
         if action in returns:
             return [*lines, (LAST_RETURN, text)]
         if action == approves:

@@ -14,17 +14,17 @@ class HistoryConfig(AppConfig):
     def ready(self) -> None:
         from nerima_core.history import checks, signals  # noqa: F401  (connects the receivers)
 
-        pre_migrate.connect(_put_triggers_away, sender=self)
-        post_migrate.connect(_close_the_trail, sender=self)
+        pre_migrate.connect(_drop_triggers, sender=self)
+        post_migrate.connect(_protect_trail, sender=self)
 
 
-def _put_triggers_away(using: str, **kwargs: Any) -> None:
+def _drop_triggers(using: str, **kwargs: Any) -> None:
     from nerima_core.history import triggers
 
     triggers.drop(connections[using])
 
 
-def _close_the_trail(using: str, **kwargs: Any) -> None:
+def _protect_trail(using: str, **kwargs: Any) -> None:
     """Install the triggers that make the audit trail's tables append-only, after a migration.
 
     If the chain is empty, the existing history rows become its first links. The primary keys of deleted rows are also

@@ -29,7 +29,7 @@ def create_all_as(rows: Sequence[Any], actor: Actor, *, action: str, reason: str
         write = WriteContext(actor, action, actions.reason_or_label(action, reason))
         with writing(write):
             models.QuerySet(type(rows[0])).bulk_create(rows, batch_size=BATCH)
-        _leave_trail(rows, write, "+")
+        _write_history(rows, write, "+")
 
 
 @transaction.atomic
@@ -47,7 +47,7 @@ def save_all_as(rows: Sequence[Any], actor: Actor, *, action: str, reason: str =
             models.QuerySet(type(rows[0])).bulk_create(
                 rows, batch_size=BATCH, update_conflicts=True, unique_fields=[key], update_fields=fields
             )
-        _leave_trail(rows, write, "~")
+        _write_history(rows, write, "~")
 
 
 @transaction.atomic
@@ -57,12 +57,12 @@ def delete_all_as(rows: Sequence[models.Model], actor: Actor, *, action: str, re
     Use it only for a strike-out (取消し) of rows that were registered by mistake.
     """
     if rows:
-        _leave_trail(rows, WriteContext(actor, action, actions.reason_or_label(action, reason)), "-")
+        _write_history(rows, WriteContext(actor, action, actions.reason_or_label(action, reason)), "-")
         doomed: models.QuerySet = models.QuerySet(type(rows[0])).filter(pk__in=[row.pk for row in rows])
         doomed._raw_delete(doomed.db)  # `delete` would add history rows of its own
 
 
-def _leave_trail(rows: Sequence[Any], write: WriteContext, kind: str) -> None:
+def _write_history(rows: Sequence[Any], write: WriteContext, kind: str) -> None:
     """Write a history row of type `kind` ("+", "~" or "-") for each row, and send `rows_written`.
 
     A deletion's reason is never encrypted: a strike-out destroys the case key, and nothing else says why the rows are
@@ -71,12 +71,12 @@ def _leave_trail(rows: Sequence[Any], write: WriteContext, kind: str) -> None:
     no_op_saves.release(write.action)
     is_keyed = kind != "-" and write.reason != actions.label(write.action)
     for key, group in groupby(rows, lambda row: row.text_key if is_keyed else None):
-        _copy(list(group), write, kind, is_keyed=key is not None)
+        _insert_history_rows(list(group), write, kind, is_keyed=key is not None)
     with writing(write):
         rows_written.send(type(rows[0]), rows=rows)
 
 
-def _copy(rows: Sequence[Any], write: WriteContext, kind: str, *, is_keyed: bool) -> None:
+def _insert_history_rows(rows: Sequence[Any], write: WriteContext, kind: str, *, is_keyed: bool) -> None:
     """Insert a history row for each row with INSERT … SELECT, since the database already has the values."""
     model: Any = rows[0].history.model
     entry = model(history_date=timezone.now(), history_type=kind, history_user_id=write.actor.pk)

@@ -57,7 +57,7 @@ class CallOff:
         return f"{since}{self.event}は、取りやめになりました（{format_date(self.on)}受理）。"
 
 
-def call_off_in(states: Sequence[State]) -> CallOff | None:
+def find_cancellation(states: Sequence[State]) -> CallOff | None:
     """Return the cancellation still in effect after one version's history rows (oldest first), or None."""
     found = None
     planned_on = None

@@ -111,7 +111,7 @@ class CaseKey(models.Model):
             raise WardKeyMissing from wrong
 
 
-def count_unopened() -> int:
+def count_undecryptable() -> int:
     """Count the unerased case keys that no key in `CASE_KEYS` can decrypt."""
     count = 0
     for key in CaseKey.objects.exclude(secret=None).iterator():
@@ -122,7 +122,7 @@ def count_unopened() -> int:
     return count
 
 
-def opens_any() -> bool | None:
+def can_decrypt_any() -> bool | None:
     """Return whether `CASE_KEYS` can decrypt at least one case key, or None if there is no unerased key to try."""
     answer = None
     for key in CaseKey.objects.exclude(secret=None).order_by("pk").iterator(50):
@@ -140,7 +140,7 @@ def bind_ward_keys() -> None:
 
     This ties the database to the current `CASE_KEYS`, so that wrong keys are detected later.
     """
-    if not opens_any():
+    if not can_decrypt_any():
         CaseKey.objects.create()
 
 
@@ -194,20 +194,20 @@ def decrypt_bytes(token: bytes) -> bytes:
         raise WardKeyMissing from wrong
 
 
-_more: list[Callable[[], int]] = []
+_rewrap_callbacks: list[Callable[[], int]] = []
 
 
-def also_rewrap(call: Callable[[], int]) -> None:
+def register_rewrap(call: Callable[[], int]) -> None:
     """Register a callback for the `case_keys rewrap` command.
 
     It must re-encrypt its own rows with the first key in `CASE_KEYS`, and return their number.
     """
-    _more.append(call)
+    _rewrap_callbacks.append(call)
 
 
 def rewrap_others() -> int:
     """Run the registered re-encryption callbacks, and return the total number of rows. Raises WardKeyMissing."""
-    return sum(call() for call in _more)
+    return sum(call() for call in _rewrap_callbacks)
 
 
 def _ward_keys() -> MultiFernet:

@@ -49,11 +49,11 @@ class HistoryEntry:
     @property
     def typed_reason(self) -> str:
         """The reason that the user entered for this write, or "" if none was given."""
-        return actions.typed_reason(self.action, self.action_label, self.reason)
+        return actions.entered_reason(self.action, self.action_label, self.reason)
 
 
 # Bookkeeping columns that are never listed as changes; readers want the form's fields.
-UNREAD_FIELDS = {"lock", "text_digest", "token", "undo_log", "coverage", "unaffected_coverage", "change_rows"}
+UNLISTED_FIELDS = {"lock", "text_digest", "token", "undo_log", "coverage", "unaffected_coverage", "change_rows"}
 # These repeat other fields as JSON. A row's own page shows the step and its reason; only the auditor sees these.
 _SNAPSHOT_FIELDS = {"published_facts", "waived_updates"}
 
@@ -74,7 +74,7 @@ def entries(
     found: list[tuple[datetime, int, HistoryEntry]] = []
     for row in rows:
         trail = _last_of_each_step(trails[type(row), row.pk])
-        names = Names(row)
+        names = ValueFormatter(row)
         subject = (subjects or {}).get(row, row.trail_subject)  # type: ignore[attr-defined]
         # Keeps the order of the entries even if the clock was set back.
         reached = accumulate((written.history_date for written in trail), max)
@@ -110,7 +110,7 @@ def between(pairs: Iterable[tuple[Any, Any]]) -> list[list[Change]]:
     pairs = list(pairs)
     if not pairs:
         return []
-    names = Names(pairs[0][1].instance_type())
+    names = ValueFormatter(pairs[0][1].instance_type())
     for field in pairs[0][1].tracked_fields:
         if field.remote_field is not None:
             keys = {getattr(row, field.attname) for pair in pairs for row in pair if row}
@@ -138,21 +138,21 @@ def _grouped(found: list[tuple[datetime, int, HistoryEntry]]) -> list[HistoryEnt
     """
     main: dict[tuple[str, int], HistoryEntry] = {}
     for *_, entry in found:
-        if not actions.is_accessory(entry.action):
+        if not actions.is_incidental(entry.action):
             main.setdefault((entry.after.request_id, entry.after.history_user_id), entry)
     groups: dict[object, list[tuple[datetime, int, HistoryEntry]]] = {}
     for number, (when, serial, entry) in enumerate(found):
         request = entry.after.request_id
-        if request and actions.is_accessory(entry.action):
+        if request and actions.is_incidental(entry.action):
             lead = main.get((request, entry.after.history_user_id), entry)
             reason = entry.typed_reason or lead.reason
             entry = replace(entry, action=lead.action, action_label=lead.action_label, reason=reason)
         groups.setdefault((request, entry.action) if request else number, []).append((when, serial, entry))
     newest_first = sorted(groups.values(), key=lambda group: max(item[:2] for item in group), reverse=True)
-    return [joined(_telling([entry for *_, entry in group])) for group in newest_first]
+    return [joined(_without_bookkeeping_only([entry for *_, entry in group])) for group in newest_first]
 
 
-def _telling(parts: list[HistoryEntry]) -> list[HistoryEntry]:
+def _without_bookkeeping_only(parts: list[HistoryEntry]) -> list[HistoryEntry]:
     """Drop the entries that changed only bookkeeping fields, unless that would leave none."""
     return [part for part in parts if part.changes or not part.after.instance_type.BOOKKEEPING] or parts
 
@@ -179,7 +179,7 @@ def joined(parts: list[HistoryEntry]) -> HistoryEntry:
     return replace(parts[0], subject="、".join(subjects), changes=changes, reason=reason)
 
 
-def _entry(row: models.Model, before: Any, after: Any, names: Names, subject: str) -> HistoryEntry:
+def _entry(row: models.Model, before: Any, after: Any, names: ValueFormatter, subject: str) -> HistoryEntry:
     return HistoryEntry(
         when=after.history_date,
         actor_name=after.actor_name,
@@ -196,12 +196,12 @@ def _entry(row: models.Model, before: Any, after: Any, names: Names, subject: st
     )
 
 
-def bookkeeping_of(model: Any) -> set[str]:
+def bookkeeping_fields(model: Any) -> set[str]:
     """Return the names of the model's fields that a page's history omits: bookkeeping fields and JSON snapshots."""
     return {*_SNAPSHOT_FIELDS, *model.BOOKKEEPING}
 
 
-def _first_values(after: Any, names: Names) -> list[Change]:
+def _first_values(after: Any, names: ValueFormatter) -> list[Change]:
     shown = after.instance_type.SHOWN_AT_CREATION
     if not shown:
         return []
@@ -209,14 +209,14 @@ def _first_values(after: Any, names: Names) -> list[Change]:
     return [change for change in _changes(None, after, names, others) if change.after]
 
 
-def _changes_on_page(row: models.Model, before: Any, after: Any, names: Names) -> list[Change]:
+def _changes_on_page(row: models.Model, before: Any, after: Any, names: ValueFormatter) -> list[Change]:
     """Return the changes between two history rows as a page's history shows them.
 
     The end of a setting's period is shown as its last day, the way its form has it.
     """
     old, new = (getattr(state, inclusive_end_dates.STORED, None) for state in (before, after))
     if old == new or isinstance(row, VersionModel):
-        return _changes(before, after, names, bookkeeping_of(after.instance_type))
+        return _changes(before, after, names, bookkeeping_fields(after.instance_type))
     end = Change(
         inclusive_end_dates.last_day_label(type(row)),
         inclusive_end_dates.last_day_text(old),
@@ -225,7 +225,7 @@ def _changes_on_page(row: models.Model, before: Any, after: Any, names: Names) -
     return [*_changes(before, after, names, [inclusive_end_dates.STORED]), end]
 
 
-def _changes(before: Any, after: Any, names: Names, without: Collection[str] = ()) -> list[Change]:
+def _changes(before: Any, after: Any, names: ValueFormatter, without: Collection[str] = ()) -> list[Change]:
     changed = []
     is_deleted = after.history_type == "-"  # a deletion's history row repeats the last values
     for field in after.tracked_fields:
@@ -238,7 +238,7 @@ def _changes(before: Any, after: Any, names: Names, without: Collection[str] = (
             old, new = new, None
         if hasattr(field, "changed_parts") and field.name not in without:  # one column that holds several fields
             changed += [Change(*part) for part in field.changed_parts(old or {}, new or {})]
-        elif old != new and field.name not in UNREAD_FIELDS and field.name not in without and not field.primary_key:
+        elif old != new and field.name not in UNLISTED_FIELDS and field.name not in without and not field.primary_key:
             label = label_of(after.instance_type, field)
             changed.append(Change(label, names.shown(field, old), names.shown(field, new)))
     return changed
@@ -249,14 +249,14 @@ def label_of(model: Any, field: models.Field) -> str:
     return str(model.TRAIL_LABELS.get(field.name, field.verbose_name))
 
 
-def words_between(history: Any, before: Mapping[str, Any], after: Mapping[str, Any]) -> list[Change]:
+def changes_between_values(history: Any, before: Mapping[str, Any], after: Mapping[str, Any]) -> list[Change]:
     """Return the fields that differ between two dicts of a row's canonical values (see `history.chain.content_of`).
 
     `history` is the history model that the row belongs to.
     """
     live, fields = history.instance_type, {field.attname: field for field in history._meta.concrete_fields}
     fields |= {field.attname: field for field in live._meta.concrete_fields if field.attname in fields}
-    names = Names(live())
+    names = ValueFormatter(live())
     return [
         Change(str(field.verbose_name), *(names.shown(field, field.to_python(side[name])) for side in (before, after)))
         for name, field in fields.items()
@@ -266,7 +266,7 @@ def words_between(history: Any, before: Mapping[str, Any], after: Mapping[str, A
 
 def text_of(row: models.Model, field: models.Field) -> str:
     """Return the field's current value on the row, formatted as in its history."""
-    return Names(row).shown(field, field.value_from_object(row))
+    return ValueFormatter(row).shown(field, field.value_from_object(row))
 
 
 def _plain(value: object) -> str:
@@ -276,7 +276,7 @@ def _plain(value: object) -> str:
     return str(value)
 
 
-class Names:
+class ValueFormatter:
     """Formats field values for display in a history, and caches the names of the rows that foreign keys point to.
 
     Related rows already loaded on `row` cost no query. Any other is fetched once.

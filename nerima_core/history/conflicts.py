@@ -10,7 +10,7 @@ from typing import Any
 from django import forms
 from django.core.exceptions import ValidationError
 
-from nerima_core.common.field_values import one_text
+from nerima_core.common.field_values import comparable_text
 from nerima_core.history.errors import DomainError, StaleEdit
 
 # (field name, value) → the value as display text
@@ -55,7 +55,7 @@ def conflicts(form: forms.BaseForm, current: Any, names: Iterable[str], shown: S
     return found
 
 
-def refuse(form: forms.BaseForm, stale: StaleEdit) -> None:
+def add_stale_edit_error(form: forms.BaseForm, stale: StaleEdit) -> None:
     """Add the edit conflict error to the bound form, and update its `lock` so that the next submission can be saved."""
     form.add_error(None, str(stale))
     again: Any = form.data.copy()  # type: ignore[attr-defined]
@@ -64,15 +64,15 @@ def refuse(form: forms.BaseForm, stale: StaleEdit) -> None:
     form.data = again
 
 
-def refuse_form(form: forms.BaseForm, stale: StaleEdit, fresh: forms.BaseForm) -> list[Difference]:
+def report_edit_conflict(form: forms.BaseForm, stale: StaleEdit, fresh: forms.BaseForm) -> list[Difference]:
     """Add the edit conflict error to the bound form, update its locks, and return the fields that conflict.
 
     `fresh` is the same form, unbound, with the currently saved values.
     """
-    refuse(form, stale)
+    add_stale_edit_error(form, stale)
     for name in form.fields:  # also update the lock of any row that is saved together with this one
         if name.endswith("_lock") and name in fresh.fields:
-            form.data[name] = _bound_field(fresh, name).value()  # type: ignore[index]  # a copy since `refuse`
+            form.data[name] = _bound_field(fresh, name).value()  # type: ignore[index]  # a copy since `add_stale_edit_error`
     return differing_fields(form, fresh)
 
 
@@ -82,13 +82,13 @@ def differing_fields(form: forms.BaseForm, fresh: forms.BaseForm) -> list[Differ
         Difference(str(form[name].label), saved, typed)
         for name in form.fields
         if name in fresh.fields and _was_shown(form, name)
-        if (saved := one_text(_bound_field(fresh, name))) != (typed := one_text(form[name]))
+        if (saved := comparable_text(_bound_field(fresh, name))) != (typed := comparable_text(form[name]))
         and not _is_same(form, fresh, name)
     ]
 
 
-def reopened(form: forms.BaseForm, shown: Mapping[str, Any]) -> forms.BaseForm:
-    """Return an unbound copy of the form with `shown` as its initial values, to pass to `refuse_form`."""
+def unbound_copy(form: forms.BaseForm, shown: Mapping[str, Any]) -> forms.BaseForm:
+    """Return an unbound copy of the form with `shown` as its initial values, to pass to `report_edit_conflict`."""
     fresh = copy(form)
     fresh.is_bound, fresh.data, fresh.initial = False, {}, dict(shown)
     return fresh
@@ -119,7 +119,7 @@ def _is_same(form: forms.BaseForm, fresh: forms.BaseForm, name: str) -> bool:
         return False
 
 
-def tell(form: forms.BaseForm, refusal: DomainError | ValidationError) -> None:
+def add_service_error(form: forms.BaseForm, refusal: DomainError | ValidationError) -> None:
     """Add a service's error to the form: to the field that it names if the form has it, else as a non-field error."""
     if isinstance(refusal, DomainError):
         form.add_error(None, str(refusal))

@@ -30,7 +30,7 @@ class Decrypted(str):
     token: str
 
 
-def is_clear(stored: str | None) -> bool:
+def is_plaintext(stored: str | None) -> bool:
     """Return whether a stored value is plain text: not empty, not a ciphertext, and not the placeholder for one."""
     return bool(stored) and stored != STAND_IN and not _TOKEN.fullmatch(stored or "")
 
@@ -40,7 +40,7 @@ def encrypted(text: str, row: models.Model) -> str:
 
     With an erased key the text is also left unencrypted; only the system writes to an erased case.
     """
-    key: CaseKey | None = getattr(row, "text_key", None) if is_clear(text) else None
+    key: CaseKey | None = getattr(row, "text_key", None) if is_plaintext(text) else None
     return text if key is None or key.erased_at else f"{PREFIX}{key.pk}:{key.encrypt(PREFIX + text)}"
 
 

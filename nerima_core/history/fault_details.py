@@ -6,7 +6,7 @@ from typing import Any
 from django.db import models
 
 from nerima_core.history.chain import content_of, contents_of, tables
-from nerima_core.history.changes import Change, words_between
+from nerima_core.history.changes import Change, changes_between_values
 from nerima_core.history.links import Link
 from nerima_core.history.verification import CHANGED, DIFFERS, Fault
 
@@ -28,7 +28,7 @@ def differences(fault: Fault) -> list[Change]:
     if len(found) != 2:
         return []  # one side is missing since the fault was found
     before, after = (json.loads(content)["values"] for content in found)
-    return words_between(model, before, after)
+    return changes_between_values(model, before, after)
 
 
 def _last_and_live(history: Any, row: int) -> list[str]:

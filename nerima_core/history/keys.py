@@ -46,7 +46,7 @@ def problems() -> list[str]:
     return [message for message in (history_key_problem(), case_keys_problem()) if message]
 
 
-def require_fitting() -> None:
+def require_matching_keys() -> None:
     """Raise WrongKeys unless both HISTORY_KEY and CASE_KEYS match the database."""
     if found := problems():
         raise WrongKeys("".join(found))
@@ -100,7 +100,7 @@ def case_keys_problem() -> str:
     """
     if "CASE_KEYS" in settings.MISSING_KEYS:
         return _problem("CASE_KEYS", "暗号化の鍵（CASE_KEYS）がありません。")
-    if casekeys.opens_any() is not False:
+    if casekeys.can_decrypt_any() is not False:
         return ""
     problem = _problem(
         "CASE_KEYS",
@@ -132,7 +132,7 @@ def warnings() -> list[str]:
         f"誤って使われた鍵であれば、{settings.MANAGE_COMMAND} adopt_links で内容を確認し、追認してください。"
         for one in foreign_signers()
     ]
-    if count := casekeys.count_unopened():
+    if count := casekeys.count_undecryptable():
         found.append(
             f"案件の鍵のうち{count:,}件は、現在の CASE_KEYS では開けません。以前の鍵があれば追加してください。"
         )

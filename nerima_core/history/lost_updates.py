@@ -20,12 +20,12 @@ from nerima_core.history import changes, page_tokens
 from nerima_core.history.errors import StaleEdit, StalePage
 from nerima_core.history.links import Link
 from nerima_core.history.models import TrackedWrites
-from nerima_core.history.page_tokens import Opening
+from nerima_core.history.page_tokens import PageView
 from nerima_core.history.write_context import current_request_id
 
 IsGuarded = Callable[[Model, str], bool]  # (row, field name) → whether that field is protected
 
-_guard: ContextVar[tuple[Opening, IsGuarded] | None] = ContextVar("history_overwrites", default=None)
+_guard: ContextVar[tuple[PageView, IsGuarded] | None] = ContextVar("history_overwrites", default=None)
 
 
 class LostUpdate(StaleEdit):
@@ -45,7 +45,7 @@ def guard(request: HttpRequest, is_guarded: IsGuarded) -> Iterator[None]:
     `is_guarded` selects the fields. The check runs under the service's own locks. Raises StalePage without a valid page
     token.
     """
-    opening = page_tokens.sent_opening(request)
+    opening = page_tokens.submitted_page_view(request)
     if opening is None:
         raise StalePage
     try:

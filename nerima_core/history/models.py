@@ -166,7 +166,7 @@ class TrackedWrites(models.Model):
         neither row is saved. Within a request, an edit that changes nothing writes neither (`history.no_op_saves`).
         """
         write = WriteContext(actor, action, actions.reason_or_label(action, reason))
-        if no_op_saves.holds_back(self, write):
+        if no_op_saves.defer_if_unchanged(self, write):
             return self
         self._history_user = actor if actor.pk is not None else None
         with transaction.atomic(), writing(write):

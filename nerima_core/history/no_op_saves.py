@@ -49,7 +49,7 @@ def watching() -> Iterator[None]:
         yield
 
 
-def holds_back(row: models.Model, write: WriteContext) -> bool:
+def defer_if_unchanged(row: models.Model, write: WriteContext) -> bool:
     """Defer the save and return True if it is a plain edit that changes nothing, in a request that has changed nothing.
 
     A deferred row's `lock` is reset to the stored value.
@@ -66,7 +66,7 @@ def holds_back(row: models.Model, write: WriteContext) -> bool:
     return True
 
 
-def held_rows() -> list[models.Model]:
+def unchanged_rows() -> list[models.Model]:
     """Return the rows whose saves this request deferred because they changed nothing; `[]` once it has
     changed any row.
     """
@@ -88,7 +88,7 @@ def release(action: str, changing: models.Model | None = None) -> None:
             _set_lock(changing, max(lock, getattr(changing, "lock", 0)))
         elif stored := type(row)._base_manager.select_for_update(of=("self",)).filter(pk=row.pk).first():
             _set_lock(stored, max(lock, getattr(stored, "lock", 0)))
-            reason = "" if isinstance(write.reason, actions.Untyped) else write.reason
+            reason = "" if isinstance(write.reason, actions.DefaultReason) else write.reason
             stored.save_as(write.actor, action=write.action, reason=reason)  # type: ignore[attr-defined]
 
 

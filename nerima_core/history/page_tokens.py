@@ -18,7 +18,7 @@ from nerima_core.history.write_context import current_request_id
 FIELD = "page_token"  # static/js/buffer.js expects a field that ends in "token" to differ each time
 
 
-class Opening(NamedTuple):
+class PageView(NamedTuple):
     """One view of a page, as its page token records it. A form redisplayed with errors counts as the same view."""
 
     position: int  # the sequence number of the audit chain's last link
@@ -28,11 +28,11 @@ class Opening(NamedTuple):
     step: str = ""  # the path of the one step that this token is valid for (web/page_versions.py)
 
 
-def new_opening(position: int) -> Opening:
-    return Opening(position, token_hex(8), current_request_id())
+def new_page_view(position: int) -> PageView:
+    return PageView(position, token_hex(8), current_request_id())
 
 
-def sign(opening: Opening, user_id: object) -> str:
+def sign(opening: PageView, user_id: object) -> str:
     return _signer(user_id).sign_object(opening)
 
 
@@ -40,9 +40,9 @@ def _signer(user_id: object) -> Signer:
     return Signer(salt=f"{FIELD}:{user_id}")
 
 
-def sent_opening(request: HttpRequest) -> Opening | None:
+def submitted_page_view(request: HttpRequest) -> PageView | None:
     try:
-        return Opening(*_signer(request.user.pk).unsign_object(request.POST.get(FIELD, "")))
+        return PageView(*_signer(request.user.pk).unsign_object(request.POST.get(FIELD, "")))
     except BadSignature:
         return None
 
@@ -55,11 +55,11 @@ def issue(request: HttpRequest, step: str = "") -> str:
     """
     if not hasattr(getattr(request, "user", None), "trail_position"):
         return ""
-    opening = _opening_of(request)
+    opening = _page_view_of(request)
     return sign(opening._replace(position=_position(request), step=step) if step else opening, request.user.pk)
 
 
-def keep(request: HttpRequest, opening: Opening) -> None:
+def keep(request: HttpRequest, opening: PageView) -> None:
     """Make the response's page tokens carry `opening`, such as the original page view of a form redisplayed with
     errors.
     """
@@ -70,13 +70,13 @@ def renew(request: HttpRequest) -> None:
     """Move the response's page tokens to the audit trail's current position, as the page shows what was saved
     meanwhile.
     """
-    keep(request, _opening_of(request)._replace(position=_position(request), request_id=current_request_id()))
+    keep(request, _page_view_of(request)._replace(position=_position(request), request_id=current_request_id()))
 
 
-def _opening_of(request: HttpRequest) -> Opening:
+def _page_view_of(request: HttpRequest) -> PageView:
     if FIELD not in vars(request):
-        keep(request, new_opening(_position(request)))
-    opening: Opening = vars(request)[FIELD]
+        keep(request, new_page_view(_position(request)))
+    opening: PageView = vars(request)[FIELD]
     return opening
 
 

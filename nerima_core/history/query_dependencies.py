@@ -33,7 +33,7 @@ class Position(NamedTuple):
 
 
 @lru_cache(maxsize=500)  # the SQL has no parameter values, so it is the same for all users
-def named_in(sql: str) -> frozenset[tuple[str, str]]:
+def columns_read_by(sql: str) -> frozenset[tuple[str, str]]:
     """Return the (table, column) pairs that the SQL reads, plus (table, "") for each table.
 
     Raw SQL must quote its tables and qualify its columns.
@@ -59,7 +59,7 @@ def named_in(sql: str) -> frozenset[tuple[str, str]]:
     return frozenset(found)
 
 
-def by_trail(read: set[tuple[str, str]]) -> dict[str, set[str] | None]:
+def columns_by_history_table(read: set[tuple[str, str]]) -> dict[str, set[str] | None]:
     """Convert (table, column) reads into a dict from history table name to the columns that were read.
 
     A value of None means that every write to the table matters.

@@ -23,7 +23,7 @@ class VersionRow(cancellations.State, Protocol):
 
 
 @dataclass(frozen=True)
-class Chapter:
+class VersionSummary:
     """One version in a record's history, with its display name and state.
 
     `fate` says why an accepted version never came into force.
@@ -60,17 +60,17 @@ class RecordHistory:
         return ([one for one in self.versions if one.valid_from] or self.versions)[-1]
 
     @property
-    def numbered(self) -> list[Chapter]:
+    def numbered(self) -> list[VersionSummary]:
         """The versions that are in force on some day, newest first, numbered 第1版, 第2版… alike for all readers."""
         dated = [version for version in self.versions if version.valid_from not in (None, version.valid_to)]
-        return [Chapter(f"第{number}版", version) for number, version in enumerate(dated, start=1)][::-1]
+        return [VersionSummary(f"第{number}版", version) for number, version in enumerate(dated, start=1)][::-1]
 
     @cached_property
-    def chapters(self) -> list[Chapter]:
+    def chapters(self) -> list[VersionSummary]:
         """All the versions with their names and states, newest first. Takes one query."""
-        return self.chapters_in([row for trail in changes.trails_of(self.versions).values() for row in trail])
+        return self.summaries_from([row for trail in changes.trails_of(self.versions).values() for row in trail])
 
-    def chapters_in(self, history: Sequence[VersionRow]) -> list[Chapter]:
+    def summaries_from(self, history: Sequence[VersionRow]) -> list[VersionSummary]:
         """Return all the versions with their names and states, newest first, from loaded history rows
         (oldest first).
         """
@@ -81,11 +81,11 @@ class RecordHistory:
                 continue  # inserted bypassing the application; the verification reports that
             last = trail[-1]
             state = _state(last.action, last.status) or str(last.get_status_display())
-            fate = self._fate(version, cancellations.call_off_in(trail))
-            found.append(Chapter(names.get(version) or _unnumbered_name(version), version, state, fate))
+            fate = self._why_never_in_force(version, cancellations.find_cancellation(trail))
+            found.append(VersionSummary(names.get(version) or _unnumbered_name(version), version, state, fate))
         return found
 
-    def _fate(self, version: VersionModel, call_off: cancellations.CallOff | None) -> str:
+    def _why_never_in_force(self, version: VersionModel, call_off: cancellations.CallOff | None) -> str:
         if call_off:
             return "重複のため取消し" if call_off.is_duplicate else "取りやめ"
         has_heir = any(getattr(other, "supersedes_id", None) == version.pk for other in self.versions)

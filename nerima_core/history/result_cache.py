@@ -19,7 +19,7 @@ from django.db.models.expressions import RawSQL
 from nerima_core.history import chain
 from nerima_core.history.links import Link
 from nerima_core.history.point_in_time import IS_READING_PAST
-from nerima_core.history.query_dependencies import Position, by_trail, changed_by, named_in
+from nerima_core.history.query_dependencies import Position, changed_by, columns_by_history_table, columns_read_by
 
 _MOST_LINKS = 1000  # after more changes than this, recomputing is as cheap as reading them
 _MOST_COMPARED = 10  # the same limit for changes to the tables that a result read
@@ -30,7 +30,7 @@ _READ: ContextVar[set[tuple[str, str]]] = ContextVar("memo_read")
 _ALL: WeakSet[ResultCache] = WeakSet()
 
 
-class _Kept(NamedTuple):
+class _CacheEntry(NamedTuple):
     position: Position | None  # None: not to be cached
     columns: dict[str, set[str] | None]  # by history table name; None: all columns
     result: Any
@@ -50,7 +50,7 @@ class ResultCache[T]:
         `ignoring` lists untracked tables whose changes cannot affect a result.
         """
         self._ignoring, self._room = set(ignoring), room
-        self._kept: dict[Hashable, _Kept] = {}
+        self._kept: dict[Hashable, _CacheEntry] = {}
         _ALL.add(self)
 
     @staticmethod
@@ -70,12 +70,12 @@ class ResultCache[T]:
         if IS_READING_PAST.get():
             return compute()
         with _READ.set(set()):
-            kept, last = _advanced(self._kept.pop(key, None), {} if trail is None else trail)
+            kept, last = _revalidated(self._kept.pop(key, None), {} if trail is None else trail)
             kept = kept or _computed(compute, last, self._ignoring)
         self._keep(key, kept)
         return kept.result
 
-    def _keep(self, key: Hashable, kept: _Kept) -> None:
+    def _keep(self, key: Hashable, kept: _CacheEntry) -> None:
         _READ.get(set()).update(kept.read)
         if kept.position is not None:
             self._kept[key] = kept  # it was popped before, so the dict stays in order of last use
@@ -83,7 +83,7 @@ class ResultCache[T]:
             self._kept.pop(next(iter(self._kept)), None)
 
 
-class Probes(ResultCache[bool]):
+class ExistenceCache(ResultCache[bool]):
     """A cache of whether each of many querysets has any rows. All outdated answers are refreshed in one query."""
 
     def with_rows(self, probes: Collection[QuerySet], trail: dict[int, Any]) -> set[QuerySet]:
@@ -96,10 +96,12 @@ class Probes(ResultCache[bool]):
         with _READ.set(set()):
             before = {one: self._kept.pop(one, None) for one in probes}
             # Oldest first, so that the links read for it also serve all the others.
-            now = {one: _advanced(before[one], trail) for one in sorted(before, key=lambda one: _sequence(before[one]))}
+            now = {
+                one: _revalidated(before[one], trail) for one in sorted(before, key=lambda one: _sequence(before[one]))
+            }
             found = _with_rows([one for one, (kept, _) in now.items() if kept is None])
         answers = {
-            one: kept or (before[one] or _unasked(one, last))._replace(result=one in found)
+            one: kept or (before[one] or _entry_for_probe(one, last))._replace(result=one in found)
             for one, (kept, last) in now.items()
         }
         for one, kept in answers.items():
@@ -127,15 +129,15 @@ def _exists(probe: QuerySet) -> RawSQL:
     return RawSQL(f"EXISTS({sql})", params, BooleanField())  # noqa: S611  Django's own SQL, with its parameters apart
 
 
-def _unasked(probe: QuerySet, last: Position | None) -> _Kept:
-    return _kept(None, set(named_in(_exists(probe).sql)), last, set())
+def _entry_for_probe(probe: QuerySet, last: Position | None) -> _CacheEntry:
+    return _new_entry(None, set(columns_read_by(_exists(probe).sql)), last, set())
 
 
-def _sequence(kept: _Kept | None) -> int:
+def _sequence(kept: _CacheEntry | None) -> int:
     return kept.position.sequence if kept and kept.position else 0
 
 
-def _advanced(kept: _Kept | None, trail: dict[int, Any]) -> tuple[_Kept | None, Position | None]:
+def _revalidated(kept: _CacheEntry | None, trail: dict[int, Any]) -> tuple[_CacheEntry | None, Position | None]:
     """Return the cache entry moved up to the audit trail's end, or None if it is outdated, and that end position."""
     first = _sequence(kept)
     if first not in trail and first and (covering := [one for key, one in trail.items() if 0 < key < first and one]):
@@ -154,7 +156,7 @@ def _advanced(kept: _Kept | None, trail: dict[int, Any]) -> tuple[_Kept | None, 
     return None, next(iter(since), None)
 
 
-def _is_outdated(kept: _Kept, since: list[Position]) -> bool:
+def _is_outdated(kept: _CacheEntry, since: list[Position]) -> bool:
     links = [link for link in since if link.table in kept.columns]
     if len(links) > _MOST_COMPARED or any(kept.columns[link.table] is None for link in links):
         return True
@@ -165,7 +167,7 @@ def _links() -> QuerySet:
     return Link.objects.order_by("-sequence").values_list(*Position._fields)
 
 
-def _computed(compute: Callable[[], Any], last: Position | None, ignoring: set[str]) -> _Kept:
+def _computed(compute: Callable[[], Any], last: Position | None, ignoring: set[str]) -> _CacheEntry:
     """Call `compute`, and return a cache entry with its result and the columns that it read.
 
     `last` is the trail position read beforehand, so a write in between costs a recomputation, never a stale result.
@@ -174,17 +176,17 @@ def _computed(compute: Callable[[], Any], last: Position | None, ignoring: set[s
     read.clear()  # drop the reads of the trail itself, which an enclosing computation has already noted
 
     def note_tables(execute: Callable[..., Any], sql: str, *rest: Any) -> Any:
-        _READ.get().update(named_in(sql))
+        _READ.get().update(columns_read_by(sql))
         return execute(sql, *rest)
 
     with connection.execute_wrapper(note_tables):
         result = compute()
-    return _kept(result, read, last, ignoring)
+    return _new_entry(result, read, last, ignoring)
 
 
-def _kept(result: Any, read: set[tuple[str, str]], last: Position | None, ignoring: set[str]) -> _Kept:
+def _new_entry(result: Any, read: set[tuple[str, str]], last: Position | None, ignoring: set[str]) -> _CacheEntry:
     position = last if {table for table, _ in read} - CONSTANT_TABLES - ignoring <= _tracked_tables() else None
-    return _Kept(position, by_trail(read), result, read)
+    return _CacheEntry(position, columns_by_history_table(read), result, read)
 
 
 @cache

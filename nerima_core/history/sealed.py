@@ -5,7 +5,7 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.db import models
 
-from nerima_core.common.text import control_fault, looks_same
+from nerima_core.common.text import control_character_error, looks_same
 from nerima_core.history.casekeys import CaseKey
 
 STAND_IN = "（暗号化した内容）"
@@ -36,7 +36,7 @@ class SealedField(models.TextField):
             raise ValidationError(
                 {self.name: f"{self.longest:,}文字以内で入力してください（現在{len(text):,}文字です）。"}
             )
-        if fault := control_fault(text):
+        if fault := control_character_error(text):
             raise ValidationError({self.name: fault})
 
 

@@ -9,10 +9,10 @@ from collections.abc import Iterable
 
 from django.db.backends.base.base import BaseDatabaseWrapper
 
-WORDS = "履歴は変更・削除できません。"
+ERROR_MESSAGE = "履歴は変更・削除できません。"
 _FUNCTION = f"""
 CREATE OR REPLACE FUNCTION history_append_only() RETURNS trigger LANGUAGE plpgsql AS
-$$ BEGIN RAISE EXCEPTION '{WORDS}'; END $$
+$$ BEGIN RAISE EXCEPTION '{ERROR_MESSAGE}'; END $$
 """
 _EVENTS = ("UPDATE", "DELETE")
 
@@ -26,7 +26,7 @@ def install(connection: BaseDatabaseWrapper, tables: Iterable[str]) -> None:
         for table in tables:
             for event in _EVENTS:
                 if (name := f"{table}_no_{event.lower()}") not in there[table]:
-                    cursor.execute(_created(connection.vendor, table, event, name))
+                    cursor.execute(_create_trigger_sql(connection.vendor, table, event, name))
 
 
 def drop(connection: BaseDatabaseWrapper) -> set[str]:
@@ -40,7 +40,7 @@ def drop(connection: BaseDatabaseWrapper) -> set[str]:
     return set(found)
 
 
-def standing(connection: BaseDatabaseWrapper) -> set[str]:
+def protected_tables(connection: BaseDatabaseWrapper) -> set[str]:
     """Return the names of the tables whose triggers reject both UPDATE and DELETE."""
     return {table for table, names in _triggers(connection).items() if len(names) == len(_EVENTS)}
 
@@ -57,15 +57,16 @@ def _triggers(connection: BaseDatabaseWrapper) -> dict[str, set[str]]:
             )
         else:
             cursor.execute(
-                "SELECT tbl_name, name FROM sqlite_master WHERE type = 'trigger' AND sql LIKE %s", [f"%{WORDS}%"]
+                "SELECT tbl_name, name FROM sqlite_master WHERE type = 'trigger' AND sql LIKE %s",
+                [f"%{ERROR_MESSAGE}%"],
             )
         for table, name in cursor.fetchall():
             found[table].add(name)
     return found
 
 
-def _created(vendor: str, table: str, event: str, name: str) -> str:
+def _create_trigger_sql(vendor: str, table: str, event: str, name: str) -> str:
     created = f'CREATE TRIGGER "{name}" BEFORE {event} ON "{table}"'
     if vendor == "postgresql":
         return f"{created} FOR EACH ROW EXECUTE FUNCTION history_append_only()"
-    return f"{created} BEGIN SELECT RAISE(ABORT, '{WORDS}'); END"
+    return f"{created} BEGIN SELECT RAISE(ABORT, '{ERROR_MESSAGE}'); END"

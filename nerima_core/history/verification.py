@@ -81,7 +81,7 @@ def verify(
         yield from _chain(anchor, _anchored(anchor) if go_on else None, tell)
         for model in _in_use(list(tables().values())):
             yield from _unlinked(model)
-            yield from _live(model)
+            yield from _live_row_faults(model)
 
 
 def check(links: Sequence[Link]) -> list[Fault]:
@@ -89,12 +89,12 @@ def check(links: Sequence[Link]) -> list[Fault]:
 
     The links need not be consecutive.
     """
-    bad = [link.sequence for link in links if not _fits(link) or not _is_signed(link)]
-    return [*(Fault(Link._meta.db_table, sequence, BROKEN) for sequence in bad), *_rows(links)]
+    bad = [link.sequence for link in links if not _digest_matches(link) or not _is_signed(link)]
+    return [*(Fault(Link._meta.db_table, sequence, BROKEN) for sequence in bad), *_history_row_faults(links)]
 
 
 def _triggers() -> Iterator[Fault]:
-    closed = triggers.standing(connection)
+    closed = triggers.protected_tables(connection)
     for table in (*tables(), Link._meta.db_table):
         if table not in closed:
             yield Fault(table, None, OPEN)
@@ -112,28 +112,28 @@ def _chain(anchor: Anchor | None, last: Link | None, tell: Callable[[int], None]
     if last is not None:
         to_read = to_read.filter(sequence__gt=last.sequence)
     for links in batched(to_read.iterator(_BATCH), _BATCH):
-        if not _are_sound(last, links):
-            yield from _each(last, links)
+        if not _is_unbroken_chain(last, links):
+            yield from _link_faults(last, links)
         if anchor is not None and any(link.sequence == anchor.count and link.digest == anchor.head for link in links):
             is_anchored = True
-        yield from _rows(links)
+        yield from _history_row_faults(links)
         last = links[-1]
         tell(last.sequence)
     if not is_anchored:
         yield Fault(Link._meta.db_table, last.sequence if last else None, CUT)
 
 
-def _are_sound(last: Link | None, links: Sequence[Link]) -> bool:
+def _is_unbroken_chain(last: Link | None, links: Sequence[Link]) -> bool:
     """Return whether the links form an unbroken chain after `last`. The final link's signature then covers them all."""
     sequence, previous = (last.sequence, last.digest) if last else (0, "")
     for link in links:
-        if (link.sequence, link.previous) != (sequence + 1, previous) or not _fits(link):
+        if (link.sequence, link.previous) != (sequence + 1, previous) or not _digest_matches(link):
             return False
         sequence, previous = link.sequence, link.digest
     return _is_signed(links[-1])
 
 
-def _each(last: Link | None, links: Sequence[Link]) -> Iterator[Fault]:
+def _link_faults(last: Link | None, links: Sequence[Link]) -> Iterator[Fault]:
     """Check the links one by one, and yield a fault for each that is missing, altered or out of order.
 
     The link after an altered one is not reported as out of order.
@@ -142,7 +142,7 @@ def _each(last: Link | None, links: Sequence[Link]) -> Iterator[Fault]:
     previous: str | None = last.digest if last else ""
     for link in links:
         yield from (Fault(table, missing, MISSING) for missing in range(sequence + 1, link.sequence))
-        is_whole = _fits(link) and _is_signed(link)
+        is_whole = _digest_matches(link) and _is_signed(link)
         if not is_whole:
             yield Fault(table, link.sequence, BROKEN)
         elif previous is not None and link.previous != previous and link.sequence == sequence + 1:
@@ -150,7 +150,7 @@ def _each(last: Link | None, links: Sequence[Link]) -> Iterator[Fault]:
         sequence, previous = link.sequence, link.digest if is_whole else None
 
 
-def _fits(link: Link) -> bool:
+def _digest_matches(link: Link) -> bool:
     return link.digest == digest_of(link.previous, link.content)
 
 
@@ -160,7 +160,7 @@ def _is_signed(link: Link) -> bool:
     return signing.is_signed(link.digest, link.signature, link.key)
 
 
-def _rows(links: Sequence[Link]) -> Iterator[Fault]:
+def _history_row_faults(links: Sequence[Link]) -> Iterator[Fault]:
     """Yield a fault for each of these links whose history row was deleted or differs from the link's content."""
     by_table: dict[str, dict[int, str]] = {}
     for link in links:
@@ -173,11 +173,11 @@ def _rows(links: Sequence[Link]) -> Iterator[Fault]:
         for row, content in contents.items():
             if row not in found:
                 yield Fault(table, row, DELETED)
-            elif found[row] != content and not _says_the_same(found[row], content):
+            elif found[row] != content and not _common_fields_match(found[row], content):
                 yield Fault(table, row, CHANGED)
 
 
-def _says_the_same(now: str, then: str) -> bool:
+def _common_fields_match(now: str, then: str) -> bool:
     """Return whether two canonical JSON forms of a history row agree in every field that both have.
 
     A migration may have added, renamed or dropped fields in between.
@@ -207,7 +207,7 @@ def _unlinked(model: Any) -> Iterator[Fault]:
         yield Fault(table, row, INSERTED)
 
 
-def _live(history: Any) -> Iterator[Fault]:
+def _live_row_faults(history: Any) -> Iterator[Fault]:
     """Yield a fault for each live row that is missing, has no history, or differs from its last history row."""
     live = history.instance_type
     table, key = live._meta.db_table, live._meta.pk.attname

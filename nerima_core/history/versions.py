@@ -10,7 +10,7 @@ from django.db import models
 from django.db.models import F, Q
 
 from nerima_core.common.wareki import format_date
-from nerima_core.history.cancellations import CallOff, call_off_in
+from nerima_core.history.cancellations import CallOff, find_cancellation
 from nerima_core.history.locking import CountedSaves
 from nerima_core.history.models import TrackedModel, TrackedQuerySet
 
@@ -71,10 +71,10 @@ class VersionModel(CountedSaves, TrackedModel):
         """
         if getattr(self, "status", "") != "withdrawn" and not getattr(self, "is_called_off", False):
             return None
-        return call_off_in(list(self.history.order_by("history_id")))
+        return find_cancellation(list(self.history.order_by("history_id")))
 
 
-def too_early(on: date, starts: date | None, *, today: date) -> str:
+def early_end_error(on: date, starts: date | None, *, today: date) -> str:
     """Return an error message if a version that starts on `starts` cannot end on `on`, else "".
 
     A version can end only after its first day.

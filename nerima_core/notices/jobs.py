@@ -197,7 +197,7 @@ def brought_up_to_date(job: Job) -> Job:
 
 def run(job_pk: int) -> None:
     """Do the work of a waiting job, to whatever end; called by the worker. What is not waiting is left alone."""
-    with alive(job_pk) as progress, request_id(uuid.uuid4().hex), municipality.holding(reads_on_demand=True):
+    with alive(job_pk) as progress, request_id(uuid.uuid4().hex), municipality.cache_scope(reads_on_demand=True):
         job = _begin(job_pk)
         if job is None:
             return

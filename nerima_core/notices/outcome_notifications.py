@@ -41,7 +41,7 @@ def notify(sender: type[TrackedModel], rows: Sequence[TrackedModel], **kwargs: o
         return [user for one in _departments(subject, row) for user in staff(roles_for(row), today, one)]
 
     def concerned(subject: Subject, row: TrackedModel) -> list[User]:
-        return list(dict.fromkeys([*members(subject, row), *_asker(subject, row), *_handlers(outcome, row)]))
+        return list(dict.fromkeys([*members(subject, row), *_requester(subject, row), *_handlers(outcome, row)]))
 
     for row in (one for one in rows if _has_happened(outcome, one)):
         notified = concerned(*lead) if (lead := _joint_lead(outcome.subject, row)) else []
@@ -80,7 +80,7 @@ def _departments(subject: Subject, row: TrackedModel) -> Iterator[Department]:
         yield from filter(None, [one.department for one in found.filter(is_removed=False)] if several else [found])
 
 
-def _asker(subject: Subject, row: TrackedModel) -> list[User]:
+def _requester(subject: Subject, row: TrackedModel) -> list[User]:
     """Return a list of the user who last made the subject's request on this row, or `[]` if they may not
     view the row.
     """

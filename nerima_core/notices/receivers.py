@@ -37,7 +37,7 @@ def do_hour(is_start: bool = False, **kwargs: object) -> None:
 
 
 @receiver(chore_due)
-def do_chore(name: str, **kwargs: object) -> None:
+def retry_periodic_job(name: str, **kwargs: object) -> None:
     """Retry the named periodic job."""
     with stoppable():
         periodic_jobs.repeat(name, timezone.now())

@@ -21,11 +21,11 @@ _UNKNOWN_USER = re.compile(
 WANTS_TLS = re.compile(r"must (?:issue|use) .*tls|(?:tls|encryption)\b.*\b(?:required|first)|requires? .*tls")
 WANTS_SIGN_IN = re.compile(r"authentication (?:is )?required|not authenticated|must authenticate")
 REFUSES_RELAY = re.compile(r"relay.*\b(?:denied|not (?:permitted|allowed)|prohibited)|(?:unable to|not) relay")
-_FOR_GOOD = re.compile(r"(?<![\d.])5\.\d\.\d|access denied|sender address rejected")
-_FOR_NOW = re.compile(r"gr[ae]y.?list|temporar|later|rate limit|too many")
+_PERMANENT_WORDING = re.compile(r"(?<![\d.])5\.\d\.\d|access denied|sender address rejected")
+_TEMPORARY_WORDING = re.compile(r"gr[ae]y.?list|temporar|later|rate limit|too many")
 
 
-def words_of(reply: str) -> str:
+def normalized_reply(reply: str) -> str:
     """Return an SMTP reply in lower case, without addresses and host names, which could contain "relay" or "sender"."""
     return _ADDRESS_OR_HOST.sub("", reply.lower())
 
@@ -36,9 +36,9 @@ def is_temporary(error: OSError) -> bool:
     A 4xx code is not enough: servers also give one for configuration problems, so that no mail is lost meanwhile.
     """
     code, reply = reply_of(error)
-    words = words_of(reply)
-    is_lasting = any(pattern.search(words) for pattern in (WANTS_TLS, WANTS_SIGN_IN, REFUSES_RELAY, _FOR_GOOD))
-    return code in _TEMPORARY and (not is_lasting or bool(_FOR_NOW.search(words)))
+    words = normalized_reply(reply)
+    is_lasting = any(pattern.search(words) for pattern in (WANTS_TLS, WANTS_SIGN_IN, REFUSES_RELAY, _PERMANENT_WORDING))
+    return code in _TEMPORARY and (not is_lasting or bool(_TEMPORARY_WORDING.search(words)))
 
 
 def reply_of(error: OSError) -> tuple[int, str]:
@@ -61,7 +61,7 @@ def blames_recipient(error: OSError, *, sender: str, recipient: str) -> bool:
     if code < _PERMANENT or not (is_at_recipient or isinstance(error, smtplib.SMTPDataError)):
         return False
     others_named = set(_ADDRESS_OR_HOST.findall(reply.lower())) - {recipient.lower()}
-    words = words_of(reply)
+    words = normalized_reply(reply)
     if sender.lower() in others_named or _OF_SENDER.search(words):
         return False
     if _OF_RECIPIENT.search(words):

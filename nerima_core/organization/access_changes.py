@@ -75,7 +75,7 @@ def watch_assignments(sender: Any, rows: Sequence[Assignment], **kwargs: Any) ->
     if write is None or (write.actor.pk is None and write.action != IMPORT):
         return  # the system's writes, such as the demo data and the first administrator, are exempt
     changes = []
-    for row, before in zip(rows, _before(rows), strict=True):
+    for row, before in zip(rows, _previous_states(rows), strict=True):
         if row.role in WATCHED_ROLES or (before is not None and before.role in WATCHED_ROLES):
             _require_allowed(row, before, write)
             changes.append(_change(AccessChangeKind.ROLE, row.user, _summary(row, before), write.actor, write.reason))
@@ -158,7 +158,7 @@ def _change(kind: AccessChangeKind, user: User, summary: str, actor: Actor, reas
     return AccessChange(kind=kind, user=user, summary=summary, actor_id=actor.pk, reason=reason.strip(), **more)
 
 
-def _before(rows: Sequence[Assignment]) -> list[Any]:
+def _previous_states(rows: Sequence[Assignment]) -> list[Any]:
     """Return each assignment's history row from before the write just made, or None for a new assignment."""
     trails: dict[int, list[Any]] = {row.pk: [None] for row in rows}
     for entry in Assignment.history.filter(id__in=trails).order_by("history_id"):
@@ -167,7 +167,7 @@ def _before(rows: Sequence[Assignment]) -> list[Any]:
 
 
 def _require_allowed(row: Assignment, before: Any, write: WriteContext) -> None:
-    if isinstance(write.reason, actions.Untyped):
+    if isinstance(write.reason, actions.DefaultReason):
         raise ReasonRequired(f"役割「{row.title}」の付与・変更")
     # A reorganization only moves existing roles to the successor, and cancelling it moves them back.
     is_carried = write.action in (REORGANIZE, "cancel_reorganization")

@@ -15,7 +15,7 @@ from django.http import HttpRequest
 from django.utils.text import smart_split
 
 from nerima_core.common.formfields import WholeDateField
-from nerima_core.common.forms import refuse_grouping_stops, take_texts_as_seen
+from nerima_core.common.forms import normalize_submitted_texts, reject_period_separators
 from nerima_core.common.inclusive_end_dates import LastDayForm, last_day_label, short_last_day
 from nerima_core.common.limits import limit_texts
 from nerima_core.common.paging import PER_PAGE
@@ -58,8 +58,8 @@ class _WithLimits(LastDayForm, ConfirmingForm):
 
     def full_clean(self) -> None:
         limit_texts(self)
-        take_texts_as_seen(self)
-        refuse_grouping_stops(self)
+        normalize_submitted_texts(self)
+        reject_period_separators(self)
         super().full_clean()
         if self.is_bound and self.instance.pk is not None and not self.errors:
             self._refuse_lost_update()
@@ -70,7 +70,7 @@ class _WithLimits(LastDayForm, ConfirmingForm):
         try:
             require_confirmed(effects_of(self.instance, self.table.effects), self.cleaned_data["confirmed"])
         except Unconfirmed as question:
-            question.ask_in(self)
+            question.show_checkbox(self)
         except ValidationError as refusal:
             self.add_error(None, refusal)
 
@@ -106,7 +106,7 @@ class ReadOnlyAdmin(RowLinksAdmin):
     @property
     def module_names(self) -> list[str]:
         """By which a module may own the table."""
-        return [self.opts.app_label, self.view_action, *features.words_off_in(self.opts.verbose_name)]
+        return [self.opts.app_label, self.view_action, *features.disabled_terms_in(self.opts.verbose_name)]
 
     def get_queryset(self, request: HttpRequest) -> QuerySet:
         """The rows in sight; lists, single rows, their histories and the actions all start from here."""

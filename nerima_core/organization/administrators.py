@@ -34,7 +34,7 @@ def keeping_an_administrator() -> Iterator[None]:
         lock_organization()
         before = _terms(_stored_assignments())
         yield
-        _compare(before, _terms(_stored_assignments()))
+        _require_no_new_gap(before, _terms(_stored_assignments()))
 
 
 def check_rows(changed: Sequence[User | Assignment]) -> None:
@@ -52,12 +52,12 @@ def check_rows(changed: Sequence[User | Assignment]) -> None:
         for assignment in after:
             if assignment.user_id == row.pk:
                 assignment.user = row
-    _compare(before, _terms(after))
+    _require_no_new_gap(before, _terms(after))
 
 
 def check_terms(after: Sequence[Term]) -> None:
     """Raise LastAdministrator if replacing all administrators' terms with these would leave a covered day uncovered."""
-    _compare(_terms(_stored_assignments()), after)
+    _require_no_new_gap(_terms(_stored_assignments()), after)
 
 
 def _stored_assignments() -> list[Assignment]:
@@ -72,7 +72,7 @@ def _counts(assignment: Assignment) -> bool:
     return assignment.role == Role.ADMIN and not assignment.is_cancelled and assignment.user.is_in_service
 
 
-def _compare(before: Sequence[Term], after: Sequence[Term]) -> None:
+def _require_no_new_gap(before: Sequence[Term], after: Sequence[Term]) -> None:
     """Raise LastAdministrator for the first day from today that has an administrator in `before` but none in `after`.
 
     Only today and the days on which a term begins or ends need checking.

@@ -33,7 +33,7 @@ class OrganizationConfig(AppConfig):
 
         from nerima_core.common import municipality
         from nerima_core.organization.models import Ward
-        from nerima_core.organization.municipality import note_written, read
+        from nerima_core.organization.municipality import read, refresh_cached_municipality
 
         municipality.register(read)
-        rows_written.connect(note_written, sender=Ward)
+        rows_written.connect(refresh_cached_municipality, sender=Ward)

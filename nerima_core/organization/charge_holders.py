@@ -9,7 +9,7 @@ from django.db.models import Exists, Model, OuterRef, Q, QuerySet
 from nerima_core.organization.models import Assignment, Department, Role, User
 from nerima_core.organization.models.departments import successors_on
 from nerima_core.organization.models.users import in_service
-from nerima_core.organization.permissions.delegated_actions import OF_ITS_STAFF
+from nerima_core.organization.permissions.delegated_actions import SECTION_STAFF_ACTIONS
 
 SECTION_STAFF = (Role.CLERK, Role.HEAD, Role.IT)  # who do what is given to their 課
 _SUCCESSIONS = 3  # that an open case is followed through
@@ -25,7 +25,7 @@ def holders(roles: Iterable[Role], day: date, department: Department | None = No
 
 def roles_for(row: Model) -> tuple[Role, ...]:
     """Who of its department hear of `row`: the IT section's staff too, where it is given to a 課."""
-    return SECTION_STAFF if f"view_{row._meta.model_name}" in OF_ITS_STAFF else (Role.CLERK, Role.HEAD)
+    return SECTION_STAFF if f"view_{row._meta.model_name}" in SECTION_STAFF_ACTIONS else (Role.CLERK, Role.HEAD)
 
 
 def staffed(roles: Iterable[str], day: date) -> QuerySet:

@@ -13,7 +13,7 @@ BY_REORGANISATION = "業務や担当のある組織の{}は、「組織改正」
 CORRECTABLE = {"name", "parent", "valid_from", "valid_to", "is_assembly", "is_medical"}
 
 
-def refusals(stored: Department, row: Department) -> dict[str, str]:
+def edit_errors(stored: Department, row: Department) -> dict[str, str]:
     """Return a dict from field name to error for each edit of a department in use that needs a reorganization
     (組織改正).
     """
@@ -36,7 +36,7 @@ def department_effects(stored: Department | None, row: Department) -> list[str]:
     if stored is None or changed_fields(stored, row).isdisjoint({"kind", *CORRECTABLE}):
         return []
     uses = uses_of(stored)
-    if uses and (refused := refusals(stored, row)):
+    if uses and (refused := edit_errors(stored, row)):
         raise ValidationError(refused)
     return uses
 

@@ -19,7 +19,7 @@ from nerima_core.history.related_objects import dependants
 # ValidationError to reject the edit.
 Effects = Callable[[Any, Any], list[str]]
 CONFIRMED = "confirmed"
-_MEANINGLESS = {"id", "position", "source_note", "valid_from", "valid_to"}
+_FIELDS_WITHOUT_EFFECT = {"id", "position", "source_note", "valid_from", "valid_to"}
 
 
 class Unconfirmed(DomainError):
@@ -33,7 +33,7 @@ class Unconfirmed(DomainError):
         self.key = hashlib.sha256(words.encode()).hexdigest()[:16]
         super().__init__(f"この変更は、登録済みの{words}にも反映されます。よろしければ、チェックを入れてください。")
 
-    def ask_in(self, form: forms.BaseForm) -> None:
+    def show_checkbox(self, form: forms.BaseForm) -> None:
         """Show the confirmation checkbox of a `ConfirmingForm`, with this error's message beside it."""
         form.fields[CONFIRMED].required = True
         form.fields[CONFIRMED].widget = forms.CheckboxSelectMultiple(choices=[(self.key, "確認した")])
@@ -79,7 +79,7 @@ def on_referring_rows(stored: Model | None, row: Model) -> list[str]:
 
     This is the default `Effects`: rows that chose an item show its current values.
     """
-    if stored and changed_fields(stored, row) - _MEANINGLESS:
+    if stored and changed_fields(stored, row) - _FIELDS_WITHOUT_EFFECT:
         return uses_of(stored)
     return []
 
@@ -97,7 +97,7 @@ def on_cases(cases: QuerySet, governed_by: Callable[[Any], Q], *, apart_from: Co
     def effects(stored: Model | None, row: Model) -> list[str]:
         if stored is None:
             concerned = governed_by(row)
-        elif changed_fields(stored, row) - _MEANINGLESS - set(apart_from):
+        elif changed_fields(stored, row) - _FIELDS_WITHOUT_EFFECT - set(apart_from):
             concerned = governed_by(stored) | governed_by(row)
         else:
             concerned = governed_by(stored) ^ governed_by(row)

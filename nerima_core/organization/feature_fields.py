@@ -4,7 +4,7 @@ import re
 
 from django import forms
 
-from nerima_core.organization.features import is_on, words_off_in
+from nerima_core.organization.features import disabled_terms_in, is_on
 
 
 def hide_links(form: forms.BaseForm, *names: str) -> None:
@@ -26,6 +26,6 @@ def hide_settings(form: forms.ModelForm) -> None:
     for name, field in form.fields.items():
         if not is_on(f"{form.instance._meta.model_name}.{name}"):
             field.widget = field.hidden_widget()
-        elif words_off_in(field.help_text):
+        elif disabled_terms_in(field.help_text):
             sentences = re.split("(?<=。)", str(field.help_text))
-            field.help_text = "".join(one for one in sentences if not words_off_in(one))
+            field.help_text = "".join(one for one in sentences if not disabled_terms_in(one))

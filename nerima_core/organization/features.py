@@ -102,7 +102,7 @@ def is_on(*names: str) -> bool:
     return not municipality.last_read().modules_off or names_off(codes_off()).isdisjoint(names)
 
 
-def words_off_in(text: object) -> list[str]:
+def disabled_terms_in(text: object) -> list[str]:
     """Return the terms in the text that refer to features which are switched off.
 
     Use it only on the product's own texts, never on user input.

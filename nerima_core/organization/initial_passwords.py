@@ -19,7 +19,7 @@ SUMMARY = "初期パスワードの発行"
 _CHARACTERS = "abcdefghjkmnpqrstuvwxyz23456789"  # omits characters that are easily misread on paper
 
 
-class NobodyWaits(DomainError):
+class NoUserNeedsPassword(DomainError):
     """Raised when no user needs an initial password: everybody can sign in, or will once a request is approved."""
 
     default_message = (
@@ -28,7 +28,7 @@ class NobodyWaits(DomainError):
     )
 
 
-def waiting(*, again: bool = False) -> QuerySet[User]:
+def users_needing_password(*, again: bool = False) -> QuerySet[User]:
     """Return the active users who need an initial password: never signed in, with no password and no pending request.
 
     With `again`, users who were issued one but never signed in are included. LDAP and OpenID users are excluded.
@@ -60,13 +60,13 @@ def new_password() -> str:
 def issue_first_passwords(hashes: Mapping[int, str], *, again: bool, actor: Actor, reason: str) -> list[AccessChange]:
     """Set initial passwords from a dict of user id to hash, or request approval if another administrator can sign in.
 
-    Users who need no initial password any more are skipped. Raises NotPermitted, ReasonRequired, NobodyWaits.
+    Users who need no initial password any more are skipped. Raises NotPermitted, ReasonRequired, NoUserNeedsPassword.
     """
     rules.require_action(actor, "change_credentials")
     User.objects.select_for_update().earliest("pk")  # a concurrent run blocks here, and then finds no user left
-    users = [user for user in waiting(again=again) if user.pk in hashes and user != actor]
+    users = [user for user in users_needing_password(again=again) if user.pk in hashes and user != actor]
     if not users:
-        raise NobodyWaits
+        raise NoUserNeedsPassword
     if not needs_approval(actor):
         return _apply([(user, hashes[user.pk]) for user in users], actor, reason)
     more = {"status": AccessChangeStatus.PENDING, "batch": uuid4()}

@@ -16,7 +16,7 @@ class PermissionTableMiddleware(Middleware):
     """Asks the table about every page before its view runs; domain refusals become 403 with their message."""
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
-        with municipality.holding():
+        with municipality.cache_scope():
             return self.get_response(request)
 
     def process_view(self, request: HttpRequest, view: Any, args: Any, kwargs: Any) -> HttpResponse | None:

@@ -16,7 +16,7 @@ def read() -> Municipality:
     return ward.facts if ward else Municipality()
 
 
-def note_written(sender: Any, rows: list[Ward], **kwargs: Any) -> None:
+def refresh_cached_municipality(sender: Any, rows: list[Ward], **kwargs: Any) -> None:
     """Update the cached municipality after its row is saved, so that the rest of the request uses the new values."""
     municipality.remember(rows[0].facts)
 

@@ -30,7 +30,7 @@ class Renaming:
     reason: str
 
 
-def follow(before: Municipality, after: Municipality, *, actor: Actor, reason: str) -> None:
+def rename_dependent_rows(before: Municipality, after: Municipality, *, actor: Actor, reason: str) -> None:
     """Rename the departments and head's titles that still use the municipality's old names, and send `ward_renamed`.
 
     Rows that were given other names are unchanged.

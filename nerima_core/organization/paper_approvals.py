@@ -47,7 +47,7 @@ def entered_on(row: TrackedModel) -> date:
     return timezone.localdate(row.history.order_by("history_id").values_list("history_date", flat=True).first())
 
 
-def day_fault(
+def approval_date_error(
     day: date, subject: TrackedModel, *, on: date, is_confirmed: bool, first: date = date.min
 ) -> ValidationError | None:
     """Return a ValidationError if `day` is implausible as the date of an approval on paper, else None.
@@ -78,12 +78,12 @@ def require_approval(on_paper: PaperApproval | None, action: str, subject: Track
     if on_paper is None:
         raise PaperApprovalMissing(action)
     today = timezone.localdate()
-    if fault := day_fault(on_paper.day, subject, on=today, is_confirmed=on_paper.is_day_confirmed):
+    if fault := approval_date_error(on_paper.day, subject, on=today, is_confirmed=on_paper.is_day_confirmed):
         raise PaperApprovalMissing(action, str(fault.message))
     return replace(on_paper, typed_on=today)
 
 
-def required_of(
+def required_paper_approval(
     actor: Actor, action: str, subject: TrackedModel, on_paper: PaperApproval | None
 ) -> PaperApproval | None:
     """Return the validated approval on paper that the only officer needs to act for a head; None for any other actor.
@@ -97,9 +97,9 @@ def required_of(
     return require_approval(on_paper, action, subject)
 
 
-def note_of(actor: Actor, action: str, subject: TrackedModel, on_paper: PaperApproval | None) -> str:
+def paper_approval_reason(actor: Actor, action: str, subject: TrackedModel, on_paper: PaperApproval | None) -> str:
     """Return the text of the required approval on paper, as the audit trail's reason; "" if the actor needs none.
 
     Raises PaperApprovalMissing.
     """
-    return str(required_of(actor, action, subject, on_paper) or "")
+    return str(required_paper_approval(actor, action, subject, on_paper) or "")

@@ -15,7 +15,7 @@ from nerima_core.organization import reassignment, rules
 from nerima_core.organization.administrators import keeping_an_administrator
 from nerima_core.organization.errors import NamedTwice, NameTaken
 from nerima_core.organization.models import ChangeKind, Department, OrganizationChange
-from nerima_core.organization.models.changes import SPLIT_WAITS
+from nerima_core.organization.models.changes import SPLIT_PENDING
 from nerima_core.organization.municipality_changes import with_name
 from nerima_core.organization.reassignment import Share, Way
 from nerima_core.organization.services import succeed
@@ -105,7 +105,7 @@ def check(before: Sequence[Department], after: Sequence[Department | NewDepartme
 def _record(before: Sequence[Department], after: Sequence[Department | NewDepartment], on: date) -> OrganizationChange:
     old, new = ("、".join(one.full_name for one in side) for side in (before, after))
     title, details = f"{old} → {new or '廃止'}", f"改正前：{old}\n改正後：{new or 'なし（廃止）'}"
-    log = {SPLIT_WAITS: True} if len(after) > 1 else {}
+    log = {SPLIT_PENDING: True} if len(after) > 1 else {}
     return OrganizationChange(kind=ChangeKind.REORGANIZATION, on=on, title=title, details=details, undo_log=log)
 
 

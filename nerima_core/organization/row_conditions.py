@@ -9,7 +9,7 @@ _UNKNOWN = object()
 _COLLECTIONS = (set, frozenset, list, tuple)
 
 
-def holds(condition: Q, row: Model) -> bool | None:
+def evaluate_in_memory(condition: Q, row: Model) -> bool | None:
     """Return whether the row satisfies the Q condition, evaluated in memory.
 
     Returns None if that cannot be decided without a query, as for a subquery or a relation that was not loaded.
@@ -28,7 +28,7 @@ def holds(condition: Q, row: Model) -> bool | None:
 def _answers(condition: Q, row: Model) -> Iterator[bool | None]:
     for child in condition.children:
         if isinstance(child, Q):
-            yield holds(child, row)
+            yield evaluate_in_memory(child, row)
         elif isinstance(child, tuple):
             lookup, wanted = child
             yield _lookup_holds(lookup, wanted, row)

@@ -21,7 +21,7 @@ from nerima_core.organization.charge_holders import SECTION_STAFF, staffed, unst
 from nerima_core.organization.models.departments import Department
 from nerima_core.organization.models.users import Assignment, Role, User
 from nerima_core.organization.permissions import ANY, RULES, Grant, Rule, Scope
-from nerima_core.organization.row_conditions import holds
+from nerima_core.organization.row_conditions import evaluate_in_memory
 
 __all__ = [
     "ANY",
@@ -179,14 +179,14 @@ def _allows(actor: Actor, action: str, row: Model) -> bool:
     if not any(_may_fit_state(RULES[action].grants[role], row) for role in roles):
         return False  # a scope can be costly to build
     condition = _permission(actor, action, type(row))
-    is_allowed = holds(condition, row)
+    is_allowed = evaluate_in_memory(condition, row)
     if is_allowed is None:
         return type(row)._default_manager.filter(condition, pk=row.pk).exists()
     return is_allowed
 
 
 def _may_fit_state(grant: Grant, row: Model) -> bool:
-    return grant.besides is not None or holds(_states(grant, type(row)), row) is not False
+    return grant.besides is not None or evaluate_in_memory(_states(grant, type(row)), row) is not False
 
 
 def _grants(actor: Actor, action: str) -> Hashable:
@@ -262,7 +262,7 @@ def _states(grant: Grant, model: type[Model]) -> Q:
 def _condition(grant: Grant, actor: Actor, departments: Iterable[int], model: type[Model]) -> Q:
     states = _states(grant, model)
     if grant.scope in _DESKS:
-        return model.of_desk(_DESKS[grant.scope]) & states
+        return model.approval_group_filter(_DESKS[grant.scope]) & states
     if grant.scope is Scope.UNSTAFFED:
         departments = unstaffed(SECTION_STAFF, timezone.localdate())
     rows = model.belonging_to(actor) if grant.scope is Scope.MINE else _scope(grant.scope, departments, model)

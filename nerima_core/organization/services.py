@@ -28,7 +28,7 @@ def save_ward(ward: Ward, *, actor: Actor, reason: str = "") -> Ward:
     ward.full_clean()
     before = municipality.read()
     ward.save_as(actor, action="edit_organization", reason=reason)
-    municipality_changes.follow(before, ward.facts, actor=actor, reason=reason)
+    municipality_changes.rename_dependent_rows(before, ward.facts, actor=actor, reason=reason)
     return ward
 
 

@@ -47,7 +47,7 @@ class StrikeOut:
         return with_parts([row, *self.loose(row.pk)], self.parts)
 
 
-def refusal_of(row: Model, kind: StrikeOut, actor: Actor) -> str:
+def strike_out_blocker(row: Model, kind: StrikeOut, actor: Actor) -> str:
     """Return a message saying why `row` cannot be deleted and what to do about it, or "" if it can. Writes nothing."""
     if refusal := kind.refusal(row.pk):
         return refusal
@@ -57,7 +57,7 @@ def refusal_of(row: Model, kind: StrikeOut, actor: Actor) -> str:
         found.get(relation.model, set()).difference_update(relation.to(own).values_list("pk", flat=True))
     if not (found := {model: keys for model, keys in found.items() if keys}):
         return ""
-    named = "、".join(_in_words(model, keys, actor) for model, keys in found.items())
+    named = "、".join(_describe_dependants(model, keys, actor) for model, keys in found.items())
     # Advising the user to remove some dependent rows is useless if others cannot be removed.
     can_clear = found.keys() <= kind.ways_out.keys()
     ways = dict.fromkeys(kind.ways_out[model] for model in found) if can_clear else [kind.way_out]
@@ -74,7 +74,7 @@ def strike_out(row: Model, *, kind: StrikeOut, reason: str, actor: Actor) -> Non
     if locked is None:
         raise DomainError("既に取り消されています。")
     rules.require(actor, kind.action, locked)
-    if refusal := refusal_of(locked, kind, actor):
+    if refusal := strike_out_blocker(locked, kind, actor):
         raise DomainError(refusal)
     own = kind.own_rows(locked)
     for relation in kind.detached:
@@ -92,7 +92,7 @@ def strike_out(row: Model, *, kind: StrikeOut, reason: str, actor: Actor) -> Non
         delete_all_as(doomed, actor, action=kind.action, reason=reason)
 
 
-def _in_words(model: type[Model], keys: set[int], actor: Actor) -> str:
+def _describe_dependants(model: type[Model], keys: set[int], actor: Actor) -> str:
     """Describe the dependent rows of one model for an error message: their count, and a few names that
     `actor` may see.
     """

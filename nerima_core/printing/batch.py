@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING
 from django.template.loader import render_to_string
 
 from nerima_core.printing import glyphs, pdf
-from nerima_core.printing.render_pool import PROCESSES, Order, Press
+from nerima_core.printing.render_pool import PROCESSES, RenderJob, RenderPool
 
 if TYPE_CHECKING:
     import pikepdf
@@ -52,7 +52,7 @@ class VolumeEntry:
 
 
 @dataclass(frozen=True)
-class Listed:
+class ContentsLine:
     """One line of a volume's table of contents: a sheet and its first page."""
 
     entry: VolumeEntry
@@ -80,7 +80,7 @@ class Volume:
 
     def __init__(self, title: str, *, headings: tuple[str, str], remarks: Sequence[str] = ()) -> None:
         self.title, self.headings, self.remarks = title, headings, list(remarks)
-        self.listed: list[Listed] = []
+        self.listed: list[ContentsLine] = []
         self._chunks: list[bytes] = []
         self._pages = 0
 
@@ -90,22 +90,24 @@ class Volume:
         The fragments must have passed `output.checked`.
         """
         if entries:
-            self._append(entries, pdf.printed(self._document(entries)))
+            self._append(entries, pdf.render_html(self._document(entries)))
 
-    def add_each(self, chunks: Iterable[Sequence[VolumeEntry]], press: Press) -> Iterator[list[VolumeEntry]]:
+    def add_each(self, chunks: Iterable[Sequence[VolumeEntry]], press: RenderPool) -> Iterator[list[VolumeEntry]]:
         """Render the chunks in parallel in the process pool `press`, and append them to the volume in order.
 
         After each chunk, yield its sheets that failed to render, which is usually an empty list.
         """
-        ahead: deque[tuple[Sequence[VolumeEntry], Order | None]] = deque()
+        ahead: deque[tuple[Sequence[VolumeEntry], RenderJob | None]] = deque()
         for entries in chunks:
             ahead.append((entries, press.order(self._document(entries)) if entries else None))
             if len(ahead) > AHEAD:
-                yield self._settle(*ahead.popleft(), press)
+                yield self._collect_chunk(*ahead.popleft(), press)
         while ahead:
-            yield self._settle(*ahead.popleft(), press)
+            yield self._collect_chunk(*ahead.popleft(), press)
 
-    def _settle(self, entries: Sequence[VolumeEntry], order: Order | None, press: Press) -> list[VolumeEntry]:
+    def _collect_chunk(
+        self, entries: Sequence[VolumeEntry], order: RenderJob | None, press: RenderPool
+    ) -> list[VolumeEntry]:
         if order is None:
             return []
         if (pages := _result(order)) is not None:
@@ -131,7 +133,7 @@ class Volume:
             if len(starts) != len(entries):
                 raise ValueError(f"{len(entries)} sheets have {len(starts)} titles")
             first = self._pages + 1
-            self.listed += [Listed(entry, first + start) for entry, start in zip(entries, starts, strict=True)]
+            self.listed += [ContentsLine(entry, first + start) for entry, start in zip(entries, starts, strict=True)]
             self._pages += len(pages.pages)
         self._chunks.append(chunk)
 
@@ -143,25 +145,25 @@ class Volume:
         import pikepdf
 
         from nerima_core.printing.stamps import stamp
-        from nerima_core.printing.tagged_pdf_merge import Gatherer
+        from nerima_core.printing.tagged_pdf_merge import PdfMerger
 
         if not self.listed:
             raise ValueError("a volume without sheets")
         with pikepdf.new() as joined:
-            gatherer = Gatherer(joined)
+            gatherer = PdfMerger(joined)
             for part in (self._contents(), *self._chunks):
                 gatherer.append(part)
             front = len(joined.pages) - self._pages
             stamp(joined.pages[front:], [{"number": str(number)} for number in range(1, self._pages + 1)])
             for link, line in contents_links(joined.pages[:front], self.listed):
                 link.Dest = pikepdf.Array([joined.pages[front + line.page - 1].obj, pikepdf.Name.Fit])
-            self._describe(joined, front)
+            self._add_navigation(joined, front)
             return gatherer.write(self.title)
 
     def _contents(self) -> bytes:
-        return pdf.written(lay_out_contents(Heading(self.title, self.headings, self.remarks), self.listed))
+        return pdf.write_pages(lay_out_contents(Heading(self.title, self.headings, self.remarks), self.listed))
 
-    def _describe(self, joined: pikepdf.Pdf, front: int) -> None:
+    def _add_navigation(self, joined: pikepdf.Pdf, front: int) -> None:
         """Add the bookmarks and page labels, which merging does not preserve.
 
         `front` is the number of contents pages.
@@ -176,7 +178,7 @@ class Volume:
 
 
 def lay_out_contents(
-    heading: Heading, lines: Sequence[Listed], *, first_line: int = 0, first_page: int = 1
+    heading: Heading, lines: Sequence[ContentsLine], *, first_line: int = 0, first_page: int = 1
 ) -> Document:
     """Lay out a volume's table of contents, or the part of it that begins with `first_line`."""
     linked = [(f"{LINK}{index}", line) for index, line in enumerate(lines, first_line)]
@@ -195,7 +197,7 @@ def page_labels(front: int) -> pikepdf.Dictionary:
     return pikepdf.Dictionary(Nums=pikepdf.Array(labels))
 
 
-def _result(order: Order) -> bytes | None:
+def _result(order: RenderJob) -> bytes | None:
     """Wait for a render job and return its PDF, or log the error and return None. An OSError is re-raised."""
     try:
         return order.result()
@@ -206,7 +208,9 @@ def _result(order: Order) -> bytes | None:
         return None
 
 
-def contents_links(pages: Iterable[pikepdf.Page], listed: Sequence[Listed]) -> Iterator[tuple[pikepdf.Object, Listed]]:
+def contents_links(
+    pages: Iterable[pikepdf.Page], listed: Sequence[ContentsLine]
+) -> Iterator[tuple[pikepdf.Object, ContentsLine]]:
     """Yield each placeholder link in the table of contents with its line. The caller sets the link's destination."""
     import pikepdf
 

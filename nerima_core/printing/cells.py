@@ -98,7 +98,7 @@ def number_boxes(number: str) -> list[str] | None:
     format.
     """
     try:
-        return business_number.boxes(number)
+        return business_number.digit_cells(number)
     except business_number.BusinessNumberError:
         return None
 
@@ -151,7 +151,7 @@ class Filler:
     def changed(self, *keys: str) -> bool:
         """Return whether the value of any of `keys` differs from the baseline; False without a baseline."""
         return self.baseline is not None and any(
-            _as_compared(self.values.get(key)) != _as_compared(self.baseline.get(key)) for key in keys
+            _comparable(self.values.get(key)) != _comparable(self.baseline.get(key)) for key in keys
         )
 
     def text_row(self, key: str) -> PrintedRow:
@@ -196,7 +196,13 @@ class Filler:
         ticked: Collection[str] = self.values.get(key) or ()
         before: Collection[str] = ticked if self.baseline is None else self.baseline.get(key) or ()
         options = [
-            Option(code, code in ticked, (code in ticked) != (code in before), self.fill(phrase), self._is_open(phrase))
+            Option(
+                code,
+                code in ticked,
+                (code in ticked) != (code in before),
+                self.fill(phrase),
+                self._has_long_value(phrase),
+            )
             for code, phrase in ((option["code"], option["text"]) for option in self.wording["options"][key])
         ]
         lines = len(options) + sum(line_count(self._plain(self.values, place)) - 1 for place in places)
@@ -206,7 +212,7 @@ class Filler:
     def _place(self, key: str) -> str:
         return f'<span data-field="{escape(key)}">{self.text(key)}</span>'
 
-    def _is_open(self, phrase: str) -> bool:
+    def _has_long_value(self, phrase: str) -> bool:
         return any(len(self._plain(self.values, place)) > SHORT for place in _PLACEHOLDER.findall(phrase))
 
     def _label(self, key: str) -> list[LabelLine]:
@@ -223,7 +229,7 @@ class Filler:
         return None if self.baseline is None else self._plain(self.baseline, key)
 
 
-def _as_compared(value: Any) -> Any:
+def _comparable(value: Any) -> Any:
     """Normalize a value for comparison, ignoring the order of checked options and treating None as ""."""
     if isinstance(value, str) or value is None:
         return value or ""

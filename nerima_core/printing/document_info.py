@@ -18,7 +18,7 @@ PROGRAM = "nerima-privacy"  # a PDF's Creator
 
 
 @dataclass(frozen=True)
-class Imprint:
+class DocumentInfo:
     """The author and date of a PDF, and whether its pages are numbered if it has several."""
 
     author: str
@@ -34,21 +34,23 @@ class Imprint:
         return f"{self.day.isoformat()}T00:00:00+09:00"
 
 
-_current: ContextVar[Imprint | None] = ContextVar("imprint", default=None)
+_current: ContextVar[DocumentInfo | None] = ContextVar("imprint", default=None)
 
 
-def current() -> Imprint:
+def current() -> DocumentInfo:
     """Return the PDF properties set by the innermost `using` block; by default the municipality as
     author, dated today.
     """
     if found := _current.get():
         return found
     ours = municipality.last_read()
-    return Imprint(ours.name or ours.office, timezone.localdate())
+    return DocumentInfo(ours.name or ours.office, timezone.localdate())
 
 
 @contextmanager
 def using(**changes: Any) -> Iterator[None]:
-    """Override the given `Imprint` fields (author, date, page numbering) for the PDFs rendered inside the block."""
+    """Override the given `DocumentInfo` fields (author, date, page numbering) for the PDFs rendered
+    inside the block.
+    """
     with _current.set(replace(current(), **changes)):
         yield

@@ -9,7 +9,7 @@ from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 
 if TYPE_CHECKING:
-    from nerima_core.printing.glyphs import Missing
+    from nerima_core.printing.glyphs import UnprintableCharacter
 
 
 class UnknownSheet(DomainError):
@@ -41,7 +41,7 @@ class BrokenLayout(DomainError):
 class MissingGlyphs(DomainError):
     """Raised when the fonts have no glyph for some characters. `missing` lists each of them once."""
 
-    def __init__(self, missing: Sequence[Missing]) -> None:
+    def __init__(self, missing: Sequence[UnprintableCharacter]) -> None:
         self.missing = list(missing)
         names = "、".join(item.name for item in self.missing) or "〓"
         super().__init__(f"外字・未対応文字があります: {names}")

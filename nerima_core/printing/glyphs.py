@@ -34,7 +34,7 @@ _REASONS: dict[Kind, str] = {
 
 
 @dataclass(frozen=True)
-class Missing:
+class UnprintableCharacter:
     """A character, or a base plus variation selector, that cannot be printed as written, with its code
     points and why.
     """
@@ -108,7 +108,7 @@ def has_name_font() -> bool:
     return _is_installed(NAME_FAMILY)
 
 
-def missing(text: str) -> list[Missing]:
+def missing(text: str) -> list[UnprintableCharacter]:
     """Return the characters of `text` that cannot be printed as written, each once, in order of appearance.
 
     The text may be HTML, since markup is ASCII.
@@ -120,7 +120,7 @@ def missing(text: str) -> list[Missing]:
     return [item for _, item in sorted(found, key=lambda entry: entry[0])]
 
 
-def blocking(items: Iterable[Missing]) -> list[Missing]:
+def blocking(items: Iterable[UnprintableCharacter]) -> list[UnprintableCharacter]:
     """Return the characters that have no glyph at all, which block printing until the user accepts 〓 for them.
 
     A missing variant only causes a warning, and invisible characters are dropped.
@@ -203,9 +203,9 @@ def _is_installed(family: str) -> bool:
         return False
 
 
-def _describe(char: str) -> Missing:
+def _describe(char: str) -> UnprintableCharacter:
     label = " ".join(f"U+{ord(point):04X}" for point in char)
-    return Missing(char, label, "variant" if len(char) > 1 else _kind(char) or "absent")
+    return UnprintableCharacter(char, label, "variant" if len(char) > 1 else _kind(char) or "absent")
 
 
 @cache

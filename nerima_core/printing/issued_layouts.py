@@ -15,7 +15,7 @@ from nerima_core.printing.layout_validation import try_sample
 from nerima_core.printing.models import SheetLayout
 
 
-def moments(issued: Issued, keys: Iterable[int] | None = None) -> dict[int, datetime]:
+def issue_times(issued: Issued, keys: Iterable[int] | None = None) -> dict[int, datetime]:
     """Return {primary key: time of the latest issue} for the rows of `issued.model`, optionally limited to `keys`.
 
     Rows that are not currently issued are left out.
@@ -30,7 +30,7 @@ def moments(issued: Issued, keys: Iterable[int] | None = None) -> dict[int, date
     return dict(out.values("id").annotate(moment=last).values_list("id", "moment"))
 
 
-class Past:
+class LayoutHistory:
     """The audit trail of one layout's versions, used to look up the layout as it was at an earlier time."""
 
     def __init__(self, code: str) -> None:

@@ -14,7 +14,7 @@ PLACEHOLDER = Municipality(name="○○区")  # used until the municipality's na
 TEXTS = ("form_label", "title", "wording")
 
 
-def worded(seeds: Sequence[Mapping[str, Any]], ours: Municipality) -> list[dict[str, Any]]:
+def localized_seeds(seeds: Sequence[Mapping[str, Any]], ours: Municipality) -> list[dict[str, Any]]:
     """Return the default layouts with their texts adapted to the municipality `ours`.
 
     A layout whose wording names a `ward` is left unchanged, except that Nerima's are adapted if `ours` has none of its
@@ -23,16 +23,16 @@ def worded(seeds: Sequence[Mapping[str, Any]], ours: Municipality) -> list[dict[
     has_papers = any(seed["wording"].get("ward") == ours.name for seed in seeds)
     taken = {None} if has_papers else {None, MODEL_WARD}
     return [
-        {**seed, **{name: _worded(seed[name], ours) for name in TEXTS if seed["wording"].get("ward") in taken}}
+        {**seed, **{name: _localized(seed[name], ours) for name in TEXTS if seed["wording"].get("ward") in taken}}
         for seed in seeds
     ]
 
 
-def _worded(value: Any, ours: Municipality) -> Any:
+def _localized(value: Any, ours: Municipality) -> Any:
     if isinstance(value, dict):
-        return {key: _worded(item, ours) for key, item in value.items()}
+        return {key: _localized(item, ours) for key, item in value.items()}
     if isinstance(value, list):
-        return [_worded(item, ours) for item in value]
+        return [_localized(item, ours) for item in value]
     if not isinstance(value, str):
         return value
     if ours.name not in {"", MODEL_WARD}:
@@ -51,23 +51,23 @@ def _neutral() -> dict[str, str]:
     return neutral
 
 
-def reworded(stored: Any, earlier: Sequence[Any], now: Any) -> Any:
+def replace_unedited_texts(stored: Any, earlier: Sequence[Any], now: Any) -> Any:
     """Return `stored` with each text that still matches one of the `earlier` defaults replaced by the text in `now`.
 
     Texts that the office has edited are kept.
     """
     if isinstance(stored, dict) and isinstance(now, dict):
         return {
-            key: reworded(item, [one[key] for one in earlier], now[key]) if key in now else item
+            key: replace_unedited_texts(item, [one[key] for one in earlier], now[key]) if key in now else item
             for key, item in stored.items()
         }
     if isinstance(stored, list) and isinstance(now, list):
-        return [_in_list(item, place, earlier, now) for place, item in enumerate(stored)]
+        return [_replace_in_list_item(item, place, earlier, now) for place, item in enumerate(stored)]
     return now if stored in earlier else stored
 
 
-def _in_list(item: Any, place: int, earlier: Sequence[Any], now: list[Any]) -> Any:
+def _replace_in_list_item(item: Any, place: int, earlier: Sequence[Any], now: list[Any]) -> Any:
     """Update the unedited texts of one list item. An item with a key is matched by it, since it may have been moved."""
     if isinstance(item, dict) and "key" in item:
         place = next((at for at, one in enumerate(now) if one.get("key") == item["key"]), len(now))
-    return reworded(item, [one[place] for one in earlier], now[place]) if place < len(now) else item
+    return replace_unedited_texts(item, [one[place] for one in earlier], now[place]) if place < len(now) else item

@@ -37,7 +37,7 @@ def merged(stored: Any, default: Any, edited: Collection[Path], path: Path = ())
     """Return `default` with the values of `stored` kept at the `edited` paths."""
     if not _is_touched(path, edited):
         return default
-    old, new = _named(stored), _named(default)
+    old, new = _named_children(stored), _named_children(default)
     if old is None or new is None or type(stored) is not type(default):
         return stored
     kept = {
@@ -52,7 +52,7 @@ def merged(stored: Any, default: Any, edited: Collection[Path], path: Path = ())
     return [kept[name] for name in _interleaved(first, second) if name in kept]
 
 
-def _named(node: Any) -> dict[str, Any] | None:
+def _named_children(node: Any) -> dict[str, Any] | None:
     """Return a node's children by name, or None for a scalar or a list whose items have no keys.
 
     Such a list is merged as one value, because its items cannot be matched to the default's by position.
@@ -62,7 +62,7 @@ def _named(node: Any) -> dict[str, Any] | None:
 
 def _nodes(node: Any, path: Path) -> Iterator[tuple[Path, Any]]:
     """Yield (path, value) for `node` and all its descendants. The value of a keyed list is the order of its keys."""
-    inner = _named(node)
+    inner = _named_children(node)
     if inner is None:
         yield path, node
         return

@@ -18,7 +18,7 @@ WORDING_ERRORS = (LookupError, TypeError, AttributeError, ValueError)
 WHOLE: Path = ("wording",)
 _BRACED = re.compile(r"[{｛]+[^{}｛｝\n]*[}｝]+")
 _BRACE = re.compile(r"[{}｛｝]")
-_MISFIT = "文言の組立てが、この様式に合いません。"
+_BAD_STRUCTURE = "文言の組立てが、この様式に合いません。"
 _PROBE = "〘見本〙"
 
 
@@ -44,31 +44,31 @@ def is_printed(layout: Layout, path: Path, value: object = _PROBE) -> bool:
     return try_sample(layout_parts.with_texts(layout, {path: value})) != try_sample(layout)
 
 
-def default_places(code: str, path: Path | None = None) -> list[str]:
+def default_placeholders(code: str, path: Path | None = None) -> list[str]:
     """Return the placeholder names that the default layouts use at `path`, or anywhere if `path` is None."""
     defaults = layout_parts.default_leaves(code)
     texts = defaults.get(path, []) if path else [text for values in defaults.values() for text in values]
     return list(dict.fromkeys(name for text in texts if isinstance(text, str) for name in PLACE.findall(text)))
 
 
-def places_of(layout: Layout) -> list[str]:
+def placeholder_names(layout: Layout) -> list[str]:
     """Return the names of all placeholders that are available in a layout."""
     sheet = for_layout(layout["code"])
-    return list(sheet.placeholders(layout)) if sheet.placeholders else default_places(layout["code"])
+    return list(sheet.placeholders(layout)) if sheet.placeholders else default_placeholders(layout["code"])
 
 
-def faults_of(layout: Layout) -> dict[Path, str]:
+def layout_errors(layout: Layout) -> dict[Path, str]:
     """Validate a layout and return its error messages by path; {} if it can be printed.
 
     An error that belongs to no single part is under `WHOLE`.
     """
-    if found := faults_of_parts(layout):
+    if found := part_errors(layout):
         return found
     problem = problem_with(layout) or _problem_with_sample(layout)
     return {WHOLE: problem} if problem else {}
 
 
-def faults_of_parts(layout: Layout) -> dict[Path, str]:
+def part_errors(layout: Layout) -> dict[Path, str]:
     """Return the errors in a layout's individual texts, by path.
 
     This is fast if the texts with placeholders are unchanged from the defaults, because nothing is rendered.
@@ -78,10 +78,10 @@ def faults_of_parts(layout: Layout) -> dict[Path, str]:
     except UnknownSheet as error:
         return {WHOLE: str(error)}
     except WORDING_ERRORS:  # the sheet cannot even list its placeholders
-        return {WHOLE: _MISFIT}
+        return {WHOLE: _BAD_STRUCTURE}
 
 
-def dropped(stored: Layout, edited: Layout) -> dict[Path, str]:
+def removed_essentials(stored: Layout, edited: Layout) -> dict[Path, str]:
     """Return error messages, by path, for the parts from which an edit removes legally required text.
 
     Text that was only moved to another part is not an error.
@@ -122,8 +122,12 @@ def _of_parts(sheet: Sheet, layout: Layout) -> dict[Path, str]:
     if unusual:
         # Test each placeholder in a layout where no other part can cause a failure.
         plain = without_braces(layout, unusual)
-        known = {*places_of(plain), *_sample_names(sheet, plain)}
-        found |= {path: fault for path, text in unusual.items() if (fault := _fault(sheet, plain, path, text, known))}
+        known = {*placeholder_names(plain), *_sample_names(sheet, plain)}
+        found |= {
+            path: fault
+            for path, text in unusual.items()
+            if (fault := _placeholder_error(sheet, plain, path, text, known))
+        }
     return found
 
 
@@ -135,16 +139,16 @@ def _sample_names(sheet: Sheet, layout: Layout) -> Collection[str]:
     return () if sheet.placeholders or not sheet.sample else sheet.sample(layout).keys()
 
 
-def _fault(sheet: Sheet, plain: Layout, path: Path, text: str, known: Collection[str]) -> str:
+def _placeholder_error(sheet: Sheet, plain: Layout, path: Path, text: str, known: Collection[str]) -> str:
     if sheet.part_fault and (fault := sheet.part_fault(plain, path, text)):
         return fault
-    usual = default_places(plain["code"], path)
+    usual = default_placeholders(plain["code"], path)
     for braced in dict.fromkeys(_BRACED.findall(text)):
         name = braced.strip("{}｛｝ 　")
         if name not in usual and name not in known:
-            return f"「{braced}」という差込み項目はありません。{_way_out(sheet, usual)}"
+            return f"「{braced}」という差込み項目はありません。{_fix_hint(sheet, usual)}"
         if name not in usual and not _is_filled(sheet, plain, path, name):
-            return f"「{braced}」は、この欄では使えません。{_way_out(sheet, usual, is_listed=True)}"
+            return f"「{braced}」は、この欄では使えません。{_fix_hint(sheet, usual, is_listed=True)}"
         if braced != f"{{{name}}}":
             return f"「{braced}」は、半角のかっこ一組で、空白を入れずに「{{{name}}}」と入力してください。"
     if lone := _BRACE.search(_BRACED.sub("", text)):
@@ -164,7 +168,7 @@ def _is_filled(sheet: Sheet, plain: Layout, path: Path, name: str) -> bool:
     return shown is not None and f"{_PROBE}{{" not in shown and (sheet.placeholders is not None or _PROBE in shown)
 
 
-def _way_out(sheet: Sheet, usual: Collection[str], *, is_listed: bool = False) -> str:
+def _fix_hint(sheet: Sheet, usual: Collection[str], *, is_listed: bool = False) -> str:
     if sheet.placeholders and not is_listed:
         return "「差込み項目の一覧」にある項目に修正するか、かっこを削除して文字をそのまま入力してください。"
     if not usual:
@@ -179,7 +183,7 @@ def _problem_with_sample(layout: Layout) -> str:
     except KeyError as error:
         return f"文言に「{error.args[0]}」がありません。"
     except WORDING_ERRORS:
-        return _MISFIT
+        return _BAD_STRUCTURE
     except DomainError as refusal:
         return str(refusal)
     return ""

@@ -10,7 +10,7 @@ from django.utils import timezone
 from nerima_core.common import municipality
 from nerima_core.common.municipality import Municipality
 from nerima_core.history.write_context import Actor
-from nerima_core.printing.layout_localization import PLACEHOLDER, TEXTS, reworded, worded
+from nerima_core.printing.layout_localization import PLACEHOLDER, TEXTS, localized_seeds, replace_unedited_texts
 from nerima_core.printing.layout_merge import edited_paths, merged
 from nerima_core.printing.layout_parts import PRINTED, Path
 from nerima_core.printing.models import SheetLayout
@@ -36,14 +36,14 @@ def seed_layouts(actor: Actor, ours: Municipality | None = None) -> list[SheetLa
     for layout in SheetLayout.objects.select_for_update():
         stored.setdefault(layout.code, []).append(layout)
     written = []
-    for seed in worded(read_seeds(), ours or municipality.current()):
+    for seed in localized_seeds(read_seeds(), ours or municipality.current()):
         versions = stored.setdefault(seed["code"], [])
         overlapping = [one for one in versions if _start(one) < _end(seed) and _start(seed) < _end(one)]
         if behind := [one for one in overlapping if one.seed_digest != seed["seed_digest"]]:
             edited = edited_paths(SheetLayout.history.filter(code=seed["code"]).order_by("history_id"), SEED)
             for layout in behind:
                 paths = edited.get(layout.pk, frozenset())
-                written += _follow(_within(layout, seed, versions, actor), seed, paths, actor)
+                written += _update_from_seed(_split_to_seed_period(layout, seed, versions, actor), seed, paths, actor)
         if not overlapping:
             written.append(SheetLayout(**seed).save_as(actor, action=SEED))
         elif behind and _start(seed) < (first := min(map(_start, versions))):
@@ -59,7 +59,7 @@ def _end(one: SheetLayout | Seed) -> date:
     return (one["valid_to"] if isinstance(one, dict) else one.valid_to) or date.max
 
 
-def _within(layout: SheetLayout, seed: Seed, versions: list[SheetLayout], actor: Actor) -> SheetLayout:
+def _split_to_seed_period(layout: SheetLayout, seed: Seed, versions: list[SheetLayout], actor: Actor) -> SheetLayout:
     """Split `layout` at the boundaries of the seed's period, and return the version that lies inside it.
 
     The split versions are saved, and the new ones are appended to `versions`.
@@ -73,7 +73,7 @@ def _within(layout: SheetLayout, seed: Seed, versions: list[SheetLayout], actor:
     return layout
 
 
-def _follow(layout: SheetLayout, seed: Seed, edited: Collection[Path], actor: Actor) -> list[SheetLayout]:
+def _update_from_seed(layout: SheetLayout, seed: Seed, edited: Collection[Path], actor: Actor) -> list[SheetLayout]:
     """Merge the seed into `layout`, keeping the `edited` paths, and save it. Return [layout] if it changed, else [].
 
     The result is not validated, so that an error in the office's edits cannot stop an upgrade. The layout's page
@@ -102,19 +102,22 @@ def reword_layouts(
     if not stored:
         return []
     seeds = read_seeds()
-    now, before = worded(seeds, ours), [seeds, *(worded(seeds, one) for one in (PLACEHOLDER, *earlier))]
+    now, before = (
+        localized_seeds(seeds, ours),
+        [seeds, *(localized_seeds(seeds, one) for one in (PLACEHOLDER, *earlier))],
+    )
     written = []
     for layout in stored:
-        if (at := _seed_of(layout, seeds)) is None:
+        if (at := _seed_index(layout, seeds)) is None:
             continue
         old = {name: getattr(layout, name) for name in TEXTS}
-        new = reworded(old, [one[at] for one in before], now[at])
+        new = replace_unedited_texts(old, [one[at] for one in before], now[at])
         if new != old:
             written.append(_rewrite(layout, new, since, actor))
     return written
 
 
-def _seed_of(layout: SheetLayout, seeds: list[dict[str, Any]]) -> int | None:
+def _seed_index(layout: SheetLayout, seeds: list[dict[str, Any]]) -> int | None:
     """Return the index in `seeds` of the default that was in use when `layout` began, or None."""
     begun = [
         (seed["valid_from"] or date.min, at)

@@ -63,7 +63,7 @@ def contact(office: str = "") -> str:
     return "\n".join(filter(None, [f"{ours.name}　{office or ours.office}".strip(), ours.address, telephone]))
 
 
-def unset_contact() -> str:
+def missing_contact_details() -> str:
     """Return the labels of the contact details missing from the municipality's settings, such as
     「所在地と電話番号」.
     """

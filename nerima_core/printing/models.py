@@ -14,7 +14,7 @@ from django.db.models import F, Max, Q
 from nerima_core.common.wareki import format_date
 from nerima_core.history.models import TrackedModel
 from nerima_core.history.periods import PeriodQuerySet, period_is_not_empty
-from nerima_core.printing.layout_validation import dropped, faults_of, in_words
+from nerima_core.printing.layout_validation import in_words, layout_errors, removed_essentials
 from nerima_core.printing.part_names import name_of
 
 
@@ -71,7 +71,7 @@ class SheetLayout(TrackedModel):
         if SheetLayout.objects.overlapping(self).filter(code=self.code).exists():
             raise ValidationError({"valid_from": "この様式の他の版と、使用する期間が重なっています。"})
         layout = self.as_mapping()
-        if problems := in_words(layout, faults_of(layout)):
+        if problems := in_words(layout, layout_errors(layout)):
             raise ValidationError({"wording": problems})
 
     def require_essentials(self) -> None:
@@ -82,7 +82,7 @@ class SheetLayout(TrackedModel):
         earlier = [one for one in versions if (one.valid_from or date.min) <= (self.valid_from or date.min)]
         candidates = [one for one in versions if one.pk == self.pk] or earlier[-1:] or versions[:1]
         for stored in (one.as_mapping() for one in candidates):
-            if lost := dropped(stored, self.as_mapping()):
+            if lost := removed_essentials(stored, self.as_mapping()):
                 raise ValidationError(in_words(stored, lost))
 
     @property

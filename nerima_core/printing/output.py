@@ -13,7 +13,7 @@ Issued = Callable[[Any, bool], bytes | None]
 _ISSUED: dict[str, Issued] = {}
 
 
-def serve_issued(code: str, issued: Issued) -> None:
+def register_issued_pdf_source(code: str, issued: Issued) -> None:
     """Register a callback that supplies the stored PDF of a sheet's issued rows (`files.issued_pdfs`).
 
     It is called before each row of the sheet is rendered.
@@ -42,7 +42,7 @@ def print_rows(sheet: sheets.Sheet, rows: Iterable[Any], *, today: date, allow_m
         return parts[0].pdf if len(parts) == 1 else pdf_concatenation.join(parts, title=sheet.title)
 
 
-def print_anew(sheet: sheets.Sheet, row: Any, today: date, allow_missing: bool) -> bytes:
+def print_from_current_data(sheet: sheets.Sheet, row: Any, today: date, allow_missing: bool) -> bytes:
     """Render one row as a PDF from its current data, ignoring any stored PDF.
 
     The caller runs `sheet.complete` first. Raises MissingGlyphs, NoLayout.
@@ -54,7 +54,7 @@ def print_anew(sheet: sheets.Sheet, row: Any, today: date, allow_missing: bool) 
 
 def _print_row(sheet: sheets.Sheet, row: Any, today: date, allow_missing: bool) -> bytes:
     issued = _ISSUED[sheet.code](row, allow_missing) if sheet.code in _ISSUED else None
-    return issued or print_anew(sheet, row, today, allow_missing)
+    return issued or print_from_current_data(sheet, row, today, allow_missing)
 
 
 def _print_fragments(sheet: sheets.Sheet, rows: Sequence[Any], today: date, allow_missing: bool) -> bytes:

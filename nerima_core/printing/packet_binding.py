@@ -35,12 +35,12 @@ def bind(sections: Sequence[Section], *, title: str, name: str = "") -> bytes:
     import pikepdf
 
     from nerima_core.printing.stamps import stamp
-    from nerima_core.printing.tagged_pdf_merge import Gatherer
+    from nerima_core.printing.tagged_pdf_merge import PdfMerger
 
     if not sections:
         raise ValueError("nothing to bind")
     with pikepdf.new() as bound:
-        gatherer = Gatherer(bound)
+        gatherer = PdfMerger(bound)
         outline, pages = [], []  # per page: section, page in section, section's page count, boxed label
         for section in sections:
             top, boxes = pikepdf.OutlineItem(section.bookmark, len(bound.pages), "Fit"), []
@@ -51,13 +51,13 @@ def bind(sections: Sequence[Section], *, title: str, name: str = "") -> bytes:
                     top.children.append(pikepdf.OutlineItem(part.bookmark, places.start, "Fit"))
             outline.append(top)
             pages += [(section, own, len(boxes), box) for own, box in enumerate(boxes, 1)]
-        stamp(list(bound.pages), list(_words(pages, name)))
+        stamp(list(bound.pages), list(_stamp_texts(pages, name)))
         with bound.open_outline() as tree:
             tree.root.extend(outline)
         return gatherer.write(title)
 
 
-def pages_of(content: bytes) -> int:
+def count_pages(content: bytes) -> int:
     """Return the number of pages in a PDF."""
     import pikepdf
 
@@ -65,7 +65,7 @@ def pages_of(content: bytes) -> int:
         return len(pdf.pages)
 
 
-def _words(pages: Sequence[tuple[Section, int, int, str]], name: str) -> Iterator[dict[str, str]]:
+def _stamp_texts(pages: Sequence[tuple[Section, int, int, str]], name: str) -> Iterator[dict[str, str]]:
     for number, (section, own, of, box) in enumerate(pages, 1):
         yield {
             "left": section.note,

@@ -95,10 +95,10 @@ def render(fragments: Sequence[str], *, title: str, pictures: Pictures = None) -
     their `attachment:<digest>` URLs. The author, date and page numbering come from `printing.document_info`. The same
     input gives the same bytes.
     """
-    return printed(document(fragments, title, document_info.current()), pictures)
+    return render_html(document(fragments, title, document_info.current()), pictures)
 
 
-def printed(html: str, pictures: Pictures = None) -> bytes:
+def render_html(html: str, pictures: Pictures = None) -> bytes:
     """Render a complete HTML document as a PDF, and log any URLs that were blocked."""
     made = write(html, pictures)
     if made.refused:
@@ -112,10 +112,10 @@ def write(html: str, pictures: Pictures = None) -> Printed:
     This needs only Django's settings, so it can run in a process without apps or a database.
     """
     laid_out = _laid_out(html, pictures=pictures)
-    return Printed(written(laid_out.document), laid_out.refused)
+    return Printed(write_pages(laid_out.document), laid_out.refused)
 
 
-def written(pages: Document) -> bytes:
+def write_pages(pages: Document) -> bytes:
     """Return laid-out pages as a tagged PDF whose metadata declares the standards that it meets."""
     from nerima_core.printing import pdf_tags
 
@@ -136,13 +136,13 @@ def warm_up() -> None:
     render(['<article class="sheet"><h1 class="sheet-title">様式</h1></article>'], title="様式")
 
 
-def document(fragments: Sequence[str], title: str, about: document_info.Imprint | None = None) -> str:
+def document(fragments: Sequence[str], title: str, about: document_info.DocumentInfo | None = None) -> str:
     """Wrap HTML fragments in a complete HTML document, each starting on a new page.
 
     Omit `about` for a document that will be merged into a larger PDF.
     """
     # Pango may start a line with U+FF5E but not with U+301C. They look alike, so swap them in the printed copy only.
-    html = title_wrapping.held_together(glyphs.without_invisible("\n".join(fragments)).replace("～", "〜"))
+    html = title_wrapping.wrap_title_phrases(glyphs.without_invisible("\n".join(fragments)).replace("～", "〜"))
     body = mark_safe(glyphs.with_variant_fonts(html))  # noqa: S308
     return render_to_string("printing/document.html", {"title": title, "about": about, "body": body})
 

@@ -58,10 +58,10 @@ def render(fragments: Sequence[str], *, title: str, pictures: pdf.Pictures = Non
     It has no date or page numbers, because the packet supplies them.
     """
     html = pdf.document(fragments, title)
-    return _kept(key_of_document(html, pictures), lambda: pdf.printed(html, pictures))
+    return _get_or_create(key_of_document(html, pictures), lambda: pdf.render_html(html, pictures))
 
 
-def once(texts: Iterable[str], made: Callable[[], bytes]) -> bytes:
+def get_or_render(texts: Iterable[str], made: Callable[[], bytes]) -> bytes:
     """Return a cached PDF, calling `made` to create it on a cache miss.
 
     The PDF must depend only on `texts`, the current document info and the style sheets, which form the cache key.
@@ -69,10 +69,10 @@ def once(texts: Iterable[str], made: Callable[[], bytes]) -> bytes:
     about = document_info.current()
     # In a cache folder a PDF keeps the date of its first render. Otherwise everything would be rendered again daily.
     mark = (about.author, about.numbers_pages) if _folder.get() else about
-    return _kept(key_of([repr(mark), *texts]), made)
+    return _get_or_create(key_of([repr(mark), *texts]), made)
 
 
-def once_as_file(texts: Iterable[str], write: Callable[[IO[bytes]], None]) -> IO[bytes]:
+def get_or_render_file(texts: Iterable[str], write: Callable[[IO[bytes]], None]) -> IO[bytes]:
     """Return an open file with a cached PDF that is too large for memory, calling `write` to create it on a cache miss.
 
     Use it only inside `in_folder`. The key is made of `texts`, the author and the style sheets. The caller closes the
@@ -85,7 +85,7 @@ def once_as_file(texts: Iterable[str], write: Callable[[IO[bytes]], None]) -> IO
     folder.used.add(key)
     with suppress(FileNotFoundError):
         return (folder.path / key).open("rb")
-    with temp_files.whole_file(folder.path / key) as file:
+    with temp_files.atomic_file(folder.path / key) as file:
         write(file)
     folder.printed.add(key)
     return (folder.path / key).open("rb")
@@ -93,7 +93,7 @@ def once_as_file(texts: Iterable[str], write: Callable[[IO[bytes]], None]) -> IO
 
 def key_of(texts: Iterable[str]) -> str:
     """Return the cache key of a PDF that depends only on `texts` and the style sheets."""
-    digest = sha256(_of_the_styles())
+    digest = sha256(_styles_fingerprint())
     for text in texts:
         digest.update(text.encode())
         digest.update(b"\0")
@@ -120,16 +120,16 @@ def keep(key: str, content: bytes) -> None:
     with suppress(OSError):  # a full disk only means that the PDF is rendered again next time
         if folder := _folder.get():
             folder.printed.add(key)
-            with temp_files.whole_file(folder.path / key) as file:
+            with temp_files.atomic_file(folder.path / key) as file:
                 file.write(content)
         else:
             caches[CACHE].set(key, content)
             # The folder was just written to, so its mtime is the current time by the clock that dates the files.
             written_at = os.stat(cast("dict[str, Any]", settings.CACHES[CACHE])["LOCATION"]).st_mtime
-            tidy(datetime.fromtimestamp(written_at, UTC))
+            delete_expired(datetime.fromtimestamp(written_at, UTC))
 
 
-def tidy(now: datetime) -> None:
+def delete_expired(now: datetime) -> None:
     """Delete this host's expired PDF cache files. Django removes an expired entry only when it is requested again."""
     kept = cast("dict[str, Any]", settings.CACHES[CACHE])
     with suppress(FileNotFoundError):  # another process is deleting too, or nothing is cached yet
@@ -153,10 +153,10 @@ def write(document: str, styles: str) -> bytes:
         page = weasyprint.HTML(string=document, url_fetcher=StaticOnly(pdf.static_root()))
         return page.write_pdf(stylesheets=[sheet], font_config=pdf.fonts())
 
-    return _kept(digest.hexdigest(), made)
+    return _get_or_create(digest.hexdigest(), made)
 
 
-def _kept(key: str, made: Callable[[], bytes]) -> bytes:
+def _get_or_create(key: str, made: Callable[[], bytes]) -> bytes:
     content = find(key)
     if content is None:
         content = made()
@@ -165,6 +165,6 @@ def _kept(key: str, made: Callable[[], bytes]) -> bytes:
 
 
 @cache
-def _of_the_styles() -> bytes:
+def _styles_fingerprint() -> bytes:
     styles = b"".join((pdf.static_root() / name).read_bytes() for name in (*pdf.STYLESHEETS, pdf.PAGE_NUMBERS))
     return styles + version("weasyprint").encode()

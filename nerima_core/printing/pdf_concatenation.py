@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from nerima_core.printing.render_pool import Order
+from nerima_core.printing.render_pool import RenderJob
 
 if TYPE_CHECKING:
     import pikepdf
@@ -18,7 +18,7 @@ class PdfPart:
     """
 
     bookmark: str
-    content: bytes | Order
+    content: bytes | RenderJob
     prefix: str = ""
     is_foreign: bool = False
 
@@ -44,12 +44,12 @@ def join(parts: Sequence[PdfPart], *, title: str) -> bytes:
     """
     import pikepdf
 
-    from nerima_core.printing.tagged_pdf_merge import Gatherer
+    from nerima_core.printing.tagged_pdf_merge import PdfMerger
 
     if not parts:
         raise ValueError("nothing to join")
     with pikepdf.new() as joined:
-        gatherer = Gatherer(joined)
+        gatherer = PdfMerger(joined)
         starts = [gatherer.append(part.pages(), is_foreign=part.is_foreign).start for part in parts]
         with joined.open_outline() as outline:
             outline.root.extend(

@@ -46,7 +46,7 @@ def finish(document: Document, pdf: pydyf.PDF) -> None:
     This is WeasyPrint's `finisher`.
     """
     about = document.metadata
-    is_accessible = _Tree(pdf).mend() and bool(about.title)
+    is_accessible = _Tree(pdf).repair() and bool(about.title)
     for destination in pdf.catalog.get("Names", {}).get("Dests", {}).get("Names", [])[1::2]:
         destination.pop("SD", None)  # a PDF 2.0 key, whose element may have been unwrapped
     packet = xmp_metadata.metadata(
@@ -74,7 +74,7 @@ class _Tree:
         self._level = 0
         self._is_sound = True
 
-    def mend(self) -> bool:
+    def repair(self) -> bool:
         """Repair the structure tree, and return whether it then meets PDF/UA."""
         self._visit(self._children(self._root)[0], b"")
         for page, owners in self._owners.items():
@@ -93,9 +93,9 @@ class _Tree:
             self._level = min(_HEADINGS[tag], self._level + 1)  # heading levels must not skip
             element["S"] = b"/H%d" % self._level
         elif tag in _TAKES_STRAYS:
-            self._take_in_strays(element)
+            self._adopt_stray_children(element)
         elif tag == b"/Table":
-            self._mend_table(element)
+            self._repair_table(element)
         if tag not in _CHILDREN and parent:
             element["K"] = pydyf.Array(list(self._unwrapped(element, element)))
         is_misplaced = tag not in _CHILDREN.get(parent, (tag,)) or parent not in _PARENTS.get(tag, (parent,))
@@ -125,7 +125,7 @@ class _Tree:
         parent["K"].append(element.reference)
         return element
 
-    def _take_in_strays(self, element: Element) -> None:
+    def _adopt_stray_children(self, element: Element) -> None:
         """Move content that is not allowed directly in a list or list item into the preceding item or body, or a new
         one.
 
@@ -146,7 +146,7 @@ class _Tree:
             last["K"].append(child.reference)
             child["P"] = last.reference
 
-    def _mend_table(self, table: Element) -> None:
+    def _repair_table(self, table: Element) -> None:
         """Set the scope of each header cell, and pad each row with empty cells to the width of the widest."""
         parts = [self._children(one) if one["S"] in _ROW_GROUPS else [one] for one in self._children(table)]
         rows = [row for part in parts for row in part if row["S"] == b"/TR"]

@@ -20,7 +20,9 @@ from nerima_core.printing import pdf, pdf_cache
 logger = logging.getLogger("printing.press")
 
 PROCESSES = len(os.sched_getaffinity(0))
-LIFE = 20  # documents per child before the pool is replaced, which frees the memory that WeasyPrint retains
+DOCUMENTS_PER_CHILD = (
+    20  # documents per child before the pool is replaced, which frees the memory that WeasyPrint retains
+)
 NICE = 10  # low priority, so that web requests go first
 
 
@@ -31,7 +33,7 @@ class _Document(NamedTuple):
     pictures: pdf.Pictures
 
 
-class Order:
+class RenderJob:
     """A handle for the PDF of one document that was submitted to the render pool."""
 
     def __init__(self, key: str, document: _Document, made: bytes | Future[pdf.Printed]) -> None:
@@ -48,7 +50,7 @@ class Order:
             printed = self._made.result()
         except BrokenProcessPool:
             # One dead child fails all pending jobs. Retrying this document alone shows whether it was the cause.
-            with _children(1) as own:
+            with _new_executor(1) as own:
                 printed = own.submit(_write, self._document).result()
         if printed.refused:
             logger.error("refused while printing: %s", printed.refused)
@@ -57,7 +59,7 @@ class Order:
         return printed.pdf
 
 
-class Press:
+class RenderPool:
     """A context manager for a pool of processes that render PDFs.
 
     They start with the first document that is not cached.
@@ -65,7 +67,7 @@ class Press:
 
     def __init__(self, processes: int | None = None) -> None:
         self._processes = processes or PROCESSES
-        self._children = _children(self._processes)
+        self._children = _new_executor(self._processes)
         self._given = 0
 
     def __enter__(self) -> Self:
@@ -74,15 +76,15 @@ class Press:
     def __exit__(self, kind: type[BaseException] | None, error: BaseException | None, at: TracebackType | None) -> None:
         self._children.shutdown(cancel_futures=True)
 
-    def order(self, html: str, *, pictures: pdf.Pictures = None) -> Order:
+    def order(self, html: str, *, pictures: pdf.Pictures = None) -> RenderJob:
         """Submit a complete HTML document for rendering, unless its PDF is cached, and return a handle
         for the result.
         """
         document = _Document(html, pictures)
         key = pdf_cache.key_of_document(*document)
-        return Order(key, document, pdf_cache.find(key) or self._begun(document))
+        return RenderJob(key, document, pdf_cache.find(key) or self._begun(document))
 
-    def render(self, fragments: Sequence[str], *, title: str, pictures: pdf.Pictures = None) -> Order:
+    def render(self, fragments: Sequence[str], *, title: str, pictures: pdf.Pictures = None) -> RenderJob:
         """Submit HTML fragments for rendering as part of a packet, and return a handle for the PDF.
 
         This is the parallel version of `printing.pdf_cache.render`.
@@ -91,7 +93,7 @@ class Press:
 
     def _begun(self, document: _Document) -> Future[pdf.Printed]:
         # Not `max_tasks_per_child`: with it a pool may wait for ever (python/cpython#115634, up to Python 3.14).
-        if self._given == self._processes * LIFE:
+        if self._given == self._processes * DOCUMENTS_PER_CHILD:
             self._renew()
         self._given += 1
         try:
@@ -103,18 +105,18 @@ class Press:
     def _renew(self) -> None:
         """Replace the process pool with a new one. The old processes finish their pending jobs."""
         self._children.shutdown(wait=False)
-        self._children = _children(self._processes)
+        self._children = _new_executor(self._processes)
         self._given = 0
 
 
-def _children(count: int) -> ProcessPoolExecutor:
+def _new_executor(count: int) -> ProcessPoolExecutor:
     """Create a process pool that uses a fork server, so that the worker's threads and connections are not copied."""
     context = multiprocessing.get_context("forkserver")
     context.set_forkserver_preload([__name__, "weasyprint"])
-    return ProcessPoolExecutor(count, mp_context=context, initializer=_begin)
+    return ProcessPoolExecutor(count, mp_context=context, initializer=_init_child)
 
 
-def _begin() -> None:
+def _init_child() -> None:
     """Initialize a child process: lower its priority, ignore Ctrl-C, and make it exit when its parent dies."""
     os.nice(NICE)
     signal.signal(signal.SIGINT, signal.SIG_IGN)

@@ -5,7 +5,7 @@ from contextvars import ContextVar
 
 from nerima_core.printing.catalog import Layout
 from nerima_core.printing.errors import BrokenLayout
-from nerima_core.printing.layout_validation import WORDING_ERRORS, faults_of, in_words
+from nerima_core.printing.layout_validation import WORDING_ERRORS, in_words, layout_errors
 from nerima_core.printing.models import SheetLayout
 from nerima_core.printing.part_names import name_of
 
@@ -18,9 +18,9 @@ def note_read(layout: SheetLayout) -> None:
         read.append(layout)
 
 
-def refusal_of(layout: Layout) -> BrokenLayout | None:
+def broken_layout_error(layout: Layout) -> BrokenLayout | None:
     """Return a BrokenLayout exception for the layout's first error, or None if the layout can be printed."""
-    problems = in_words(layout, faults_of(layout))
+    problems = in_words(layout, layout_errors(layout))
     return BrokenLayout(name_of(layout["code"], layout["title"]), problems[0]) if problems else None
 
 
@@ -33,6 +33,6 @@ def broken_layout_behind(exception: Exception) -> BrokenLayout | None:
     """Return a BrokenLayout if an invalid layout that this request read can explain `exception`, otherwise None."""
     if isinstance(exception, WORDING_ERRORS):
         for layout in _read.get() or ():
-            if refusal := refusal_of(layout.as_mapping()):
+            if refusal := broken_layout_error(layout.as_mapping()):
                 return refusal
     return None

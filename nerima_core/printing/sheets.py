@@ -48,7 +48,7 @@ def render_fragment(
     try:
         html = render_to_string(sheet.template, sheet.context(values, mapping, baseline) | {"standing": standing})
     except WORDING_ERRORS as error:
-        if refusal := request_layouts.refusal_of(mapping):
+        if refusal := request_layouts.broken_layout_error(mapping):
             raise refusal from error
         raise
     return SafeString(glyphs.with_line_breaks(html)) if SOFT_BREAK.search(html) else html
@@ -60,8 +60,8 @@ class Layouts:
     def __init__(self, sheet: Sheet) -> None:
         self._sheet = sheet
         self._all = list(SheetLayout.objects.filter(code=sheet.code))
-        self._moments = cache(issued_layouts.moments)
-        self._past = cache(issued_layouts.Past)
+        self._moments = cache(issued_layouts.issue_times)
+        self._past = cache(issued_layouts.LayoutHistory)
 
     def of(self, row: Any, *, today: date) -> SheetLayout:
         """Return the layout for `row`, as `layout_for` does but without a query per row. Raises NoLayout."""
@@ -89,9 +89,9 @@ def layout_for(sheet: Sheet, row: Any, *, today: date) -> SheetLayout:
         raise NoLayout(sheet.title, day)
     request_layouts.note_read(layout)
     if layout.revised_at and sheet.issued and (key := sheet.issued.key(row)):
-        moment = issued_layouts.moments(sheet.issued, [key]).get(key)
+        moment = issued_layouts.issue_times(sheet.issued, [key]).get(key)
         if moment and moment < layout.revised_at:
-            return issued_layouts.Past(code).layout(day, moment) or layout
+            return issued_layouts.LayoutHistory(code).layout(day, moment) or layout
     return layout
 
 

@@ -8,9 +8,9 @@ from django.utils.html import escape
 
 from nerima_core.printing import glyphs, pdf_cache
 
-Words = Mapping[str, str]  # position on the page → text; an empty text is skipped
+StampTexts = Mapping[str, str]  # position on the page → text; an empty text is skipped
 
-STRETCH = 100  # pages per batch, which limits the memory needed for a long volume
+PAGES_PER_BATCH = 100  # pages per batch, which limits the memory needed for a long volume
 _STYLE = """
 @page { margin: 0 } body { margin: 0 }
 .stamp { position: relative; break-after: page; overflow: hidden }
@@ -27,19 +27,19 @@ _STYLE = """
 """
 
 
-def stamp(pages: Sequence[pikepdf.Page], words: Sequence[Words]) -> None:
+def stamp(pages: Sequence[pikepdf.Page], words: Sequence[StampTexts]) -> None:
     """Stamp each page with the corresponding entry of `words`, a dict from position to text.
 
     The same texts on pages of the same size give the same bytes.
     """
-    for begin in range(0, len(pages), STRETCH):
-        stretch = pages[begin : begin + STRETCH]
-        with pikepdf.open(BytesIO(_stamps(stretch, words[begin : begin + STRETCH]))) as stamps:
+    for begin in range(0, len(pages), PAGES_PER_BATCH):
+        stretch = pages[begin : begin + PAGES_PER_BATCH]
+        with pikepdf.open(BytesIO(_stamps(stretch, words[begin : begin + PAGES_PER_BATCH]))) as stamps:
             for number, (page, made) in enumerate(zip(stretch, stamps.pages, strict=True), begin + 1):
-                _press(page, made, f"/WardStamp{number}")
+                _overlay(page, made, f"/WardStamp{number}")
 
 
-def _press(page: pikepdf.Page, made: pikepdf.Page, name: str) -> None:
+def _overlay(page: pikepdf.Page, made: pikepdf.Page, name: str) -> None:
     """Draw the stamp `made` over `page`, as a resource called `name`.
 
     `Page.add_overlay` would choose a random name, so identical packets would differ. Pages of uploaded PDFs often share
@@ -54,7 +54,7 @@ def _press(page: pikepdf.Page, made: pikepdf.Page, name: str) -> None:
     page.contents_add(b"/Artifact <</Type /Pagination>> BDC\n" + drawn + b"\nEMC\n")
 
 
-def _stamps(pages: Sequence[pikepdf.Page], words: Sequence[Words]) -> bytes:
+def _stamps(pages: Sequence[pikepdf.Page], words: Sequence[StampTexts]) -> bytes:
     sizes = [_size(page) for page in pages]
     rules = "".join(_size_rule(width, height) for width, height in sorted(set(sizes)))
     body = "".join(_stamp(size, one) for size, one in zip(sizes, words, strict=True))
@@ -81,12 +81,12 @@ def _size_name(width: float, height: float) -> str:
     return f"w{width}h{height}".replace(".", "p")
 
 
-def _stamp(size: tuple[float, float], words: Words) -> str:
+def _stamp(size: tuple[float, float], words: StampTexts) -> str:
     texts = "".join(_texts(words))
     return f"<div class='stamp {_size_name(*size)}'>{texts}</div>"
 
 
-def _texts(words: Words) -> Iterator[str]:
+def _texts(words: StampTexts) -> Iterator[str]:
     for place, text in words.items():
         if text:
             yield f"<p class='{place}'>{glyphs.with_variant_fonts(escape(glyphs.substitute(text)))}</p>"

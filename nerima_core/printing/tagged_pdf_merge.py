@@ -12,7 +12,7 @@ from nerima_core.printing import document_info, xmp_metadata
 from nerima_core.printing.xmp_metadata import Claims
 
 
-class Gatherer:
+class PdfMerger:
     """Merges PDFs into the initially empty `pdf`, preserving accessibility tags, and writes the result."""
 
     def __init__(self, pdf: pikepdf.Pdf) -> None:
@@ -47,7 +47,7 @@ class Gatherer:
             self._root.K = [self._document]
             self._root.ParentTree = pdf.make_indirect(pikepdf.Dictionary(Nums=numbers))
             pdf.Root.StructTreeRoot, pdf.Root.MarkInfo = self._root, pikepdf.Dictionary(Marked=True)
-        describe(pdf, title, self._claims)
+        set_metadata(pdf, title, self._claims)
         out = BytesIO()
         pdf.save(
             out,
@@ -67,13 +67,13 @@ class Gatherer:
         part = tree.K[0]
         part.S, part.P = pikepdf.Name.Part, self._document
         self._document.K.append(part)
-        shift_owners(pages, len(self._owners))
+        shift_struct_parents(pages, len(self._owners))
         self._owners += list(tree.ParentTree.Nums)[1::2]  # numbered from 0 without a gap
         if "/OutputIntents" in source.Root and "/OutputIntents" not in self._pdf.Root:
             self._pdf.Root.OutputIntents = self._pdf.copy_foreign(source.make_indirect(source.Root.OutputIntents))
 
 
-def describe(pdf: pikepdf.Pdf, title: str, claimed: Claims) -> None:
+def set_metadata(pdf: pikepdf.Pdf, title: str, claimed: Claims) -> None:
     """Set the title, author, date, language and declared standards of a merged PDF."""
     about = document_info.current()
     packet = xmp_metadata.metadata(claimed, title=title, author=about.author, created=about.created)
@@ -87,7 +87,7 @@ def describe(pdf: pikepdf.Pdf, title: str, claimed: Claims) -> None:
     pdf.docinfo["/CreationDate"] = f"D:{about.day:%Y%m%d}000000+09'00'"
 
 
-def shift_owners(pages: list[pikepdf.Dictionary], before: int) -> None:
+def shift_struct_parents(pages: list[pikepdf.Dictionary], before: int) -> None:
     """Add the offset `before` to the StructParent numbers of the pages and their links, for use in a merged PDF."""
     for page in pages:
         page.StructParents = int(page.StructParents) + before

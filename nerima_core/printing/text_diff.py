@@ -19,7 +19,7 @@ from django.utils.safestring import SafeString, mark_safe
 
 from nerima_core.printing import text_structure
 from nerima_core.printing.item_numbers import item_numbers
-from nerima_core.printing.text_structure import NUMBER, Group, Pair, shape
+from nerima_core.printing.text_structure import NUMBER, Group, Pair, normalize_separator
 
 
 class Run(NamedTuple):
@@ -89,7 +89,7 @@ def removed_items(text: str, baseline: str) -> list[str]:
     found = []
     for run, following in pairwise([*pieces, Run("", False)]):
         if run.is_gone and run.changed and (_is_list(text, baseline) or not following.changed):
-            found.append(run.text.strip() + _BRACKETS.get(_left_open(run.text), ""))
+            found.append(run.text.strip() + _BRACKETS.get(_unclosed_bracket(run.text), ""))
     return found
 
 
@@ -168,8 +168,13 @@ def _compare_phrases(new: list[Pair], old: list[Pair], by_item: bool) -> list[Ru
             continue
         left = [old[at] for at in range(old_from, old_to) if not _has_moved(old_keys[at], come)]
         here = [(_has_moved(new_keys[at], gone), new[at]) for at in range(new_from, new_to)]
-        if left and not here and pieces and shape(old[old_from - 1][1]) != shape(pieces[-1].text):
-            pieces += _gone_from_end(left, old[old_from - 1][1], pieces.pop())
+        if (
+            left
+            and not here
+            and pieces
+            and normalize_separator(old[old_from - 1][1]) != normalize_separator(pieces[-1].text)
+        ):
+            pieces += _deleted_at_end(left, old[old_from - 1][1], pieces.pop())
             continue
         # A moved phrase would be left unmarked if it were compared word by word with itself.
         moved_here = moved & {phrase for _, (phrase, _) in here}
@@ -202,8 +207,8 @@ def _kept(new: list[Pair], old: list[Pair], ignores_order: bool) -> Iterator[Run
             yield Run(phrase, True, is_gone=True)
         yield Run(phrase, has_changed)
         yield Run(separator, False)
-        ends_now = bool(_END.search(shape(separator)))
-        ended = bool(_END.search(shape(former)))
+        ends_now = bool(_END.search(normalize_separator(separator)))
+        ended = bool(_END.search(normalize_separator(former)))
         shift = 0 if ends_now and ended else shift + ends_now - ended
 
 
@@ -213,7 +218,7 @@ def _has_moved(key: _Key, elsewhere: Counter[_Key]) -> bool:
     return elsewhere[key] >= 0
 
 
-def _gone_from_end(left: list[Pair], comma: str, closing: Run) -> list[Run]:
+def _deleted_at_end(left: list[Pair], comma: str, closing: Run) -> list[Run]:
     """Return the segments for items deleted from the end of a group: the `comma` before them, the items, then
     `closing`.
     """
@@ -267,8 +272,8 @@ def _compare_words(text: str, baseline: str) -> Iterator[Run]:
     If the rest has so little in common that words would match by chance, it is marked as a whole.
     """
     new, old = _WORDS.findall(text), _WORDS.findall(baseline)
-    head = _common(new, old)
-    tail = _common(new[head:][::-1], old[head:][::-1])
+    head = _common_prefix_length(new, old)
+    tail = _common_prefix_length(new[head:][::-1], old[head:][::-1])
     middle_new, middle_old = new[head : len(new) - tail], old[head : len(old) - tail]
     yield Run("".join(new[:head]), False)
     matcher = SequenceMatcher(None, middle_old, middle_new, autojunk=False)
@@ -283,7 +288,7 @@ def _compare_words(text: str, baseline: str) -> Iterator[Run]:
     yield Run("".join(new[len(new) - tail :]), False)
 
 
-def _common(one: Sequence[str], other: Sequence[str]) -> int:
+def _common_prefix_length(one: Sequence[str], other: Sequence[str]) -> int:
     """Return the number of words in the common prefix of two word sequences."""
     pairs = zip(one, other, strict=False)
     return next((at for at, (left, right) in enumerate(pairs) if left != right), min(len(one), len(other)))
@@ -322,20 +327,20 @@ def _trimmed(pieces: Sequence[Run]) -> list[Run]:
             body = run.text[start] + body
         edges = (Run(run.text[:start], False), Run(body, True), Run(run.text[start + len(body) :], False))
         trimmed += [edge for edge in edges if edge.text]
-    return _with_their_stops(_with_their_brackets(trimmed))
+    return _include_full_stops(_include_brackets(trimmed))
 
 
-def _with_their_brackets(pieces: Sequence[Run]) -> list[Run]:
+def _include_brackets(pieces: Sequence[Run]) -> list[Run]:
     """Extend each change to an adjacent bracket whose partner is inside it, as in
     「母子保健に関する業務（0701-01）」.
     """
     done: list[Run] = []
     for run in pieces:
-        close = _BRACKETS.get(_left_open(done[-1].text)) if done and done[-1].changed else None
+        close = _BRACKETS.get(_unclosed_bracket(done[-1].text)) if done and done[-1].changed else None
         if close and run.text.startswith(close):
             done[-1] = Run(done[-1].text + close, True)
             run = Run(run.text[1:], False)
-        opener = _not_opened(run.text) if run.changed else ""
+        opener = _missing_opener(run.text) if run.changed else ""
         if opener and done and not done[-1].changed and done[-1].text.endswith(opener):
             done[-1] = Run(done[-1].text[:-1], False)
             run = Run(opener + run.text, True)
@@ -343,7 +348,7 @@ def _with_their_brackets(pieces: Sequence[Run]) -> list[Run]:
     return _joined(done)
 
 
-def _not_opened(text: str) -> str:
+def _missing_opener(text: str) -> str:
     """Return the opening bracket for the first unmatched closing bracket in `text`, or ""."""
     opened: list[str] = []
     openers = {close: opener for opener, close in _BRACKETS.items()}
@@ -355,7 +360,7 @@ def _not_opened(text: str) -> str:
     return ""
 
 
-def _left_open(text: str) -> str:
+def _unclosed_bracket(text: str) -> str:
     """Return the last opening bracket in `text` that is not closed, or ""."""
     opened: list[str] = []
     for char in text:
@@ -366,7 +371,7 @@ def _left_open(text: str) -> str:
     return opened[-1] if opened else ""
 
 
-def _with_their_stops(pieces: Sequence[Run]) -> list[Run]:
+def _include_full_stops(pieces: Sequence[Run]) -> list[Run]:
     """Extend the change mark to the full stop of each sentence that is entirely new."""
     done: list[Run] = []
     at_start, new_so_far = True, False  # state of the sentence that the previous run is in

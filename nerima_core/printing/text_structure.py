@@ -22,7 +22,7 @@ _SUBJECT_OR_OWNER = re.compile(f"{_SUBJECT.pattern}|{_OWNED.pattern}")
 _HEADING = re.compile(r"\n\s*([【＜])$")
 
 
-def shape(separator: str) -> str:
+def normalize_separator(separator: str) -> str:
     """Return `separator` without the next item's number and without whitespace after a comma."""
     return _PADDING.sub("", separator)
 
@@ -34,7 +34,7 @@ def is_plain_list(pairs: Sequence[Pair]) -> bool:
     separators = [separator for _, separator in items[:-1]]
     if all(_NEXT_SENTENCE_OF_LIST.match(separator) for separator in separators):
         return True
-    shapes = {shape(separator) for separator in separators}
+    shapes = {normalize_separator(separator) for separator in separators}
     if len(shapes) > 1 or not shapes <= _LIST_SEPARATORS or len(set(map(_bullet, phrases))) > 1:
         return False
     if any(_CLAUSE.search(phrase) for phrase in phrases):
@@ -93,7 +93,7 @@ def _label_words(pairs: Sequence[Pair]) -> Iterator[str]:
     before = "\n"
     for (phrase, separator), following in pairwise(pairs):
         if phrase and not phrase.isdecimal():
-            heads_list = "\n" in before and _heads_list((phrase, separator), following, shape(before))
+            heads_list = "\n" in before and _heads_list((phrase, separator), following, normalize_separator(before))
             if heads_list or separator.startswith(("：", "】", "＞", "］")):
                 yield phrase
             before = ""
@@ -112,7 +112,7 @@ def _labels(pairs: Sequence[Pair], words: set[str]) -> Iterator[str]:
             label = phrase
             is_inline = "\n" not in separator and not separator.startswith(("、", "，"))
         yield label
-        if "。" in separator or (is_inline and "\n" in shape(separator)):
+        if "。" in separator or (is_inline and "\n" in normalize_separator(separator)):
             label = ""
 
 
@@ -120,7 +120,7 @@ def _heads_list(pair: Pair, following: Pair, before: str) -> bool:
     phrase, separator = pair
     if separator.startswith(("、", "，", "・", "。", "（", "(")):
         return False
-    is_indented = len(shape(separator)) > len(before) and "\n\n" not in separator
+    is_indented = len(normalize_separator(separator)) > len(before) and "\n\n" not in separator
     has_own_bullet = _bullet(phrase) not in ("", _bullet(following[0]))
     return is_indented or has_own_bullet or following[1].startswith(("、", "，"))
 

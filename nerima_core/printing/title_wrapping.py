@@ -40,7 +40,7 @@ def phrases(text: str) -> list[str]:
     return [part for one in found for part in (_IN_A_CHAIN.split(one) if len(one) > LONGEST else [one]) if part]
 
 
-def held_together(html: str) -> str:
+def wrap_title_phrases(html: str) -> str:
     """Return `html` with each phrase of a long title in a span of the class `phrase` (page.css), which
     does not wrap.
     """

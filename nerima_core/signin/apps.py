@@ -12,5 +12,5 @@ class SigninConfig(AppConfig):
         from nerima_core.signin import buffering, signals  # noqa: F401  (connects the receivers)
         from nerima_core.signin.services import rewrap_factors
 
-        casekeys.also_rewrap(rewrap_factors)
-        casekeys.also_rewrap(buffering.rewrap)
+        casekeys.register_rewrap(rewrap_factors)
+        casekeys.register_rewrap(buffering.rewrap)

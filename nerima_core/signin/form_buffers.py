@@ -61,7 +61,7 @@ def forget(kind: BufferKind, user_ids: Collection[int], name: str) -> None:
     FormBuffer.objects.filter(user__in=user_ids, opening=_opening(kind, name)).delete()
 
 
-def of_sheets(user_ids: Collection[int]) -> QuerySet[FormBuffer]:
+def sheet_buffers(user_ids: Collection[int]) -> QuerySet[FormBuffer]:
     return FormBuffer.objects.filter(user__in=user_ids, opening__startswith=BufferKind.SHEET).order_by("pk")
 
 

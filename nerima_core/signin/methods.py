@@ -23,14 +23,14 @@ def record_directory_states(states: Mapping[User, DirectoryState]) -> None:
     for user, state in states.items():
         if (user.sign_in_method, user.directory_state) != (_method_after(user, state), state):
             changed[user.pk] = state
-            _take_state(user, state)
+            _set_directory_state(user, state)
     if not changed:
         return
     with transaction.atomic():
         # Read again: an administrator may have edited a user while the directory was being asked.
         users = list(User.objects.select_for_update().filter(pk__in=changed).order_by("pk"))
         for user in users:
-            _take_state(user, changed[user.pk])
+            _set_directory_state(user, changed[user.pk])
         save_all_as(users, SYSTEM, action="compare_directory")
         Session.objects.filter(user__in=[user for user in users if user.is_shut_out]).delete()
 
@@ -41,7 +41,7 @@ def _method_after(user: User, state: DirectoryState) -> str:
     return SignInMethod.LDAP
 
 
-def _take_state(user: User, state: DirectoryState) -> None:
+def _set_directory_state(user: User, state: DirectoryState) -> None:
     user.sign_in_method = _method_after(user, state)
     user.directory_state = state
 

@@ -28,7 +28,7 @@ class StaffOnlyMiddleware(LoginRequiredMiddleware):
         if not getattr(view_func, "login_required", True):
             return None
         if request.user.is_authenticated and (
-            visits.is_over(request) or comparison.ends_session(request, request.user)
+            visits.is_over(request) or comparison.must_end_session(request, request.user)
         ):
             logout(request)
         if not request.user.is_authenticated:

@@ -9,7 +9,7 @@ from django.shortcuts import render
 from django.urls import reverse
 from django.utils import timezone
 
-from nerima_core.common.limits import holds_overlong_text
+from nerima_core.common.limits import has_overlong_text
 from nerima_core.common.paging import ListPage
 from nerima_core.common.progress import OutOfTime
 from nerima_core.common.text import parse_pk
@@ -61,7 +61,7 @@ def print_rows(request: HttpRequest, batch: Batch, pks: list[int], *, back: str)
         return print_as_job(request, batch, pks, back=back)
     today, day = timezone.localdate(), requested_date(request).day
     found = {row.pk: row for row in batch.rows(request.user, pks)}
-    if any(map(holds_overlong_text, found.values())):
+    if any(map(has_overlong_text, found.values())):
         return print_as_job(request, batch, pks, back=back)
     prepared = batches.prepare(batch, [found[pk] for pk in pks if pk in found], today=today, as_of=day)
     problems = [one for one in prepared if one.problem]

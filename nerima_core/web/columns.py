@@ -170,7 +170,7 @@ def state_column(label: str = "状態", css: str = "", **options: Any) -> Column
     return Column(label, "shown_state.label", css, html=_state, kind=ColumnKind.CHOICE, **options)
 
 
-def words_column(label: str, words: Callable[[Any], list[str]], **options: Any) -> Column:
+def text_list_column(label: str, words: Callable[[Any], list[str]], **options: Any) -> Column:
     """Return a column that shows several short texts, with no line break inside any of them."""
 
     def html(row: Any) -> SafeString:

@@ -13,7 +13,7 @@ from nerima_core.common.conditional_fields import (
     AskingSelect,
     AskingWidget,
     drop_answers,
-    is_typed,
+    has_entered_text,
     keep_in_view_once_typed,
 )
 from nerima_core.web.forms import TwoColumnForm
@@ -81,17 +81,17 @@ class ConditionalForm(TwoColumnForm):
     def full_clean(self) -> None:
         left_over = []
         for number, (key, _, names) in enumerate(self.GROUPS, start=1):
-            if not self._is_asked(number) and self._marker(key) not in self.data:
+            if not self._is_revealed(number) and self._marker(key) not in self.data:
                 fields = self._fields_of_group(names)
-                if typed := list(filter(is_typed, fields)):
+                if typed := list(filter(has_entered_text, fields)):
                     left_over += [(number, field) for field in typed]
                 else:
                     drop_answers(self, fields)
         super().full_clean()
         for number, field in left_over:
-            self._refuse_left_over(number, field)
+            self._add_left_over_error(number, field)
 
-    def _refuse_left_over(self, number: int, field: BoundField) -> None:
+    def _add_left_over_error(self, number: int, field: BoundField) -> None:
         """Add an error for text left in a field whose group the current choices do not reveal.
 
         No error is added if neither the text nor the choices were changed, since an earlier release may have stored
@@ -102,7 +102,7 @@ class ConditionalForm(TwoColumnForm):
         if questions and not names.isdisjoint(self.changed_data):
             self.errors.pop(field.name, None)
             cause = f"「{field.label}」は、「{questions[0].label}」で選択した内容には使わない欄です。"
-            message = f"{cause}空欄にするか、{_other_choice(questions[0], number)}ください。"
+            message = f"{cause}空欄にするか、{_choice_advice(questions[0], number)}ください。"
             self.add_error(field.name, ValidationError(message, code=_LEFT_OVER))
 
     def _marker(self, key: str) -> str:
@@ -115,7 +115,7 @@ class ConditionalForm(TwoColumnForm):
         asking = (field for field in self if isinstance(field.field.widget, AskingWidget))
         return [field for field in asking if str(number) in " ".join(field.field.widget.asks.values()).split()]
 
-    def _is_asked(self, number: int) -> bool:
+    def _is_revealed(self, number: int) -> bool:
         questions = self._questions_of(number)
         return any(str(number) in field.field.widget.asks.get(str(field.data), "").split() for field in questions)
 
@@ -147,7 +147,7 @@ class ConditionalForm(TwoColumnForm):
         return [field for field in super().first_fields if field.name not in grouped]
 
 
-def _other_choice(question: BoundField, number: int) -> str:
+def _choice_advice(question: BoundField, number: int) -> str:
     """Return the error message's advice on which choices reveal group `number`; generic advice if there are many."""
     widget = question.field.widget
     asking = [label for value, label in widget.choices if str(number) in widget.asks.get(str(value), "").split()]

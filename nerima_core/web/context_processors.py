@@ -11,7 +11,7 @@ from django.utils.functional import SimpleLazyObject
 from nerima_core.organization import features, rules, saved_lists
 from nerima_core.organization.permissions import PUBLISHED
 from nerima_core.web import menu_counts
-from nerima_core.web.navigation import MenuPosition, place_of, rendered_menu
+from nerima_core.web.navigation import MenuPosition, menu_position_of, rendered_menu
 
 
 @dataclass(frozen=True)
@@ -58,6 +58,6 @@ def _shell(request: HttpRequest) -> Shell:
     roles = frozenset(request.user.roles_today)
     route = request.resolver_match.url_name or "" if request.resolver_match else ""
     off, count = features.codes_off(), menu_counts.known(request)
-    place = place_of(route, roles, off)
+    place = menu_position_of(route, roles, off)
     nav = rendered_menu(roles, off, place.current, count)
     return Shell(timezone.localdate(), who, place, nav, may_search, connection.is_read_only)

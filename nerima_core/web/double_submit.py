@@ -64,7 +64,7 @@ class AlreadyDrafted(AlreadyCreated):
     )
 
 
-class Sending:
+class Submission:
     """One form submission, identified by a digest of its values.
 
     It also serves as a database execute wrapper, which records whether the view writes.
@@ -100,13 +100,13 @@ class SecondPressMiddleware(Middleware):
     ) -> HttpResponse | None:
         if request.method != "POST" or page_action(request) in PUBLIC_PAGES or not request.user.is_authenticated:
             return None
-        opening = page_tokens.sent_opening(request)
+        opening = page_tokens.submitted_page_view(request)
         if opening is None:
             return render(request, "web/missing_token.html", {"typed": typed_in(request.POST)}, status=400)
         page_tokens.keep(request, opening)
         if "preview" in request.POST:
             return None
-        sending = Sending(request)
+        sending = Submission(request)
         until_answered = vars(request)["until_answered"]
         until_answered.enter_context(_one_at_a_time(_page_digest(opening, request.path)))
         if encrypted_url := cache.get(sending.key):
@@ -127,18 +127,22 @@ def create_once[Result](
     `draft_name` is the field that names a section's draft. A second draft of the same name raises AlreadyDrafted,
     because the Back button may reload the page, and then only the name reveals the duplicate.
     """
-    opening = page_tokens.sent_opening(request)
+    opening = page_tokens.submitted_page_view(request)
     if opening is None:
         raise StalePage
     key = f"created:{_page_digest(opening, path or request.path)}"
     with transaction.atomic():
-        if earlier := _noted_row(key):
-            _ask_about(request, opening, earlier)
+        if earlier := _previously_created_row(key):
+            _allow_duplicate_next_time(request, opening, earlier)
             raise AlreadyCreated(earlier)
         result = create()
         row: Any = result[0] if isinstance(result, list) else result
-        if draft_name and (namesake := _namesake(row, draft_name)) and _key_of(namesake) != opening.asked_about:
-            _ask_about(request, opening, namesake)
+        if (
+            draft_name
+            and (namesake := _draft_with_same_name(row, draft_name))
+            and _key_of(namesake) != opening.asked_about
+        ):
+            _allow_duplicate_next_time(request, opening, namesake)
             raise AlreadyDrafted(namesake, getattr(namesake, draft_name))
         cache.set(key, _key_of(row), _KEPT_SECONDS)
     return result
@@ -149,23 +153,23 @@ def _key_of(row: Model) -> str:
     return f"{row._meta.label}:{row.pk}"
 
 
-def _noted_row(key: str) -> Model | None:
+def _previously_created_row(key: str) -> Model | None:
     """Return the row that the cache records under `key`; None if there is none or it has since been deleted."""
     label, _, pk = cache.get(key, "").partition(":")
     return apps.get_model(label)._default_manager.filter(pk=pk).first() if label else None
 
 
-def _namesake(draft: Model, name: str) -> Model | None:
+def _draft_with_same_name(draft: Model, name: str) -> Model | None:
     same = {field: getattr(draft, field) for field in ("department", "status", name)}
     return type(draft)._default_manager.filter(**same).exclude(pk=draft.pk).order_by("pk").last()
 
 
-def _ask_about(request: HttpRequest, opening: page_tokens.Opening, row: Model) -> None:
+def _allow_duplicate_next_time(request: HttpRequest, opening: page_tokens.PageView, row: Model) -> None:
     """Give the response a new page token, so that submitting again creates a row even though `row` exists."""
     page_tokens.keep(request, opening._replace(nonce=token_hex(8), asked_about=_key_of(row)))
 
 
-def _page_digest(opening: page_tokens.Opening, path: str) -> str:
+def _page_digest(opening: page_tokens.PageView, path: str) -> str:
     return salted_hmac(f"{_SALT}.page", f"{opening.nonce}:{path}", algorithm="sha256").hexdigest()
 
 
@@ -200,7 +204,7 @@ def _one_at_a_time(digest: str) -> Iterator[None]:
         yield
 
 
-def _remember(sending: Sending, request: HttpRequest, response: HttpResponse) -> None:
+def _remember(sending: Submission, request: HttpRequest, response: HttpResponse) -> None:
     url = response.get("HX-Redirect") or response.get("Location")
     if not (url and sending.has_written and request.user.is_authenticated) or _has_error_message(request):
         return

@@ -23,9 +23,9 @@ def errors_to_form(form: BaseForm) -> Iterator[None]:
     try:
         yield
     except StaleEdit as conflict:
-        conflicts.refuse(form, conflict)
+        conflicts.add_stale_edit_error(form, conflict)
     except (DomainError, ValidationError) as refusal:
-        conflicts.tell(form, refusal)
+        conflicts.add_service_error(form, refusal)
 
 
 @contextmanager
@@ -39,7 +39,7 @@ def errors_to_message(request: HttpRequest) -> Iterator[None]:
         messages.error(request, " ".join(refusal.messages))
 
 
-def refuse_output(request: HttpRequest, found: Sequence[ChangedFact], back: str) -> HttpResponse | None:
+def redirect_if_facts_changed(request: HttpRequest, found: Sequence[ChangedFact], back: str) -> HttpResponse | None:
     """Block a download whose facts have changed: queue an error message and return a redirect to `back`.
 
     Return None if `found` lists no changed facts.

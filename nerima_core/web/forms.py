@@ -33,7 +33,7 @@ def textarea_field(label: str, rows: int = 3, **options: Any) -> forms.CharField
     return forms.CharField(label=label, widget=textarea_widget(rows), **options)
 
 
-def field_of(column: models.Field, rows: int = 4, **options: Any) -> forms.Field | None:
+def form_field_for(column: models.Field, rows: int = 4, **options: Any) -> forms.Field | None:
     """Return the form field for a model field, with the project's widgets. Use it as a `formfield_callback`."""
     if isinstance(column, models.DateField):
         options |= {"form_class": WholeDateField, "widget": forms.TextInput(attrs=ECHO)}

@@ -89,13 +89,13 @@ class NewSections:
         for name, field in _section_fields(form).items():
             field.addition = {"name": PREFIX + form.add_prefix(name), "value": typed.get(name, ""), "note": NOTE}
             if self.added:  # the form is rendered only on failure, which rolls the new sections back
-                field.widget.choices = [one for one in _flat(field) if str(one[0]) not in self.added]
+                field.widget.choices = [one for one in _flat_choices(field) if str(one[0]) not in self.added]
             if name in faults:
-                _refuse(field, faults[name])
+                _force_field_error(field, faults[name])
         return form
 
     def _section(self, name: str, field: forms.BoundField) -> str:
-        unchosen = [None, "", field.initial, *(value for value, _ in _flat(field.field)[:1])]
+        unchosen = [None, "", field.initial, *(value for value, _ in _flat_choices(field.field)[:1])]
         if str(field.data) not in {str(getattr(one, "pk", one)) for one in unchosen}:
             raise ValidationError("課の選択と「一覧にない課の名称」の入力は、どちらか一方にしてください。")
         if not (named := NameForm({"name": name})).is_valid():
@@ -124,13 +124,13 @@ def _section_fields(form: forms.BaseForm) -> dict[str, Any]:
     return {name: one for name, one in found.items() if one and type(one.widget) is forms.Select and not one.disabled}
 
 
-def _flat(field: forms.Field) -> list[tuple[Any, Any]]:
+def _flat_choices(field: forms.Field) -> list[tuple[Any, Any]]:
     """Return the field's choices as a flat list, without option groups."""
     choices = field.widget.choices  # type: ignore[attr-defined]
     return [one for value, label in choices for one in (label if isinstance(label, list) else [(value, label)])]
 
 
-def _refuse(field: forms.Field, message: str) -> None:
+def _force_field_error(field: forms.Field, message: str) -> None:
     """Make the field fail validation with `message`, whether or not it has a value.
 
     `add_error` is not used, because it would validate the form before its view has finished setting it up.

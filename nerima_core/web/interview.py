@@ -60,7 +60,7 @@ class Question:
         fields[0].label, fields[0].help_text = localize(self.ask), localize(self.example)
         return ""
 
-    def word_rows(self, *fields: BoundField) -> None:
+    def apply_labels(self, *fields: BoundField) -> None:
         """Give the fields their short labels, and show the question or its example as the first field's help text."""
         for row in fields:
             row.label = row.field.label = self.labels.get(row.name, row.label)
@@ -200,7 +200,7 @@ def goes_on(request: HttpRequest) -> bool:
     return request.POST.get("then") != "pause"
 
 
-def paused(request: HttpRequest) -> str:
+def route_after_pause(request: HttpRequest) -> str:
     """If the user chose "save and pause" (保存して中断), queue a success message and return "home"; else return ""."""
     if goes_on(request):
         return ""
@@ -208,7 +208,7 @@ def paused(request: HttpRequest) -> str:
     return "home"
 
 
-def keep_unread(request: HttpRequest, url: str, unread: Mapping[str, object], faulty: Sequence[str]) -> None:
+def buffer_unsaved_input(request: HttpRequest, url: str, unread: Mapping[str, object], faulty: Sequence[str]) -> None:
     """Buffer the input that could not be saved to the sheet, so that the page at `url` can show it again.
 
     `unread` maps field names to input; an empty one clears the buffer. `faulty` lists the labels of the fields that
@@ -223,13 +223,13 @@ def keep_unread(request: HttpRequest, url: str, unread: Mapping[str, object], fa
         messages.warning(request, f"「{labels}」は、修正が必要なため、一時保存にとどめました。再開すると表示します。")
 
 
-def unread_on(request: HttpRequest, *urls: str) -> dict[str, dict[str, Any]]:
+def unsaved_input_for(request: HttpRequest, *urls: str) -> dict[str, dict[str, Any]]:
     """Return the user's buffered input that could not be saved, as a dict from page URL to field values."""
     buffers = form_buffers.find(form_buffers.BufferKind.REVIEW, [cast(int, request.user.pk)], urls)
     return {buffer.name: buffer.fields for buffer in buffers}
 
 
-def note_draft(request: HttpRequest, url: str) -> None:
+def remember_created_draft(request: HttpRequest, url: str) -> None:
     """Store a new draft's URL in the session, so that Back leads to the draft and not to the empty creation form."""
     request.session["created_draft"] = url
 

@@ -11,13 +11,13 @@ from django.http import HttpRequest
 from django.utils import timezone
 
 from nerima_core.common import wareki
-from nerima_core.history.changes import UNREAD_FIELDS
+from nerima_core.history.changes import UNLISTED_FIELDS
 from nerima_core.history.versions import in_force_on
 from nerima_core.organization.admin_base import ReadOnlyAdmin, text_cell
 from nerima_core.organization.models import User
 from nerima_core.web.columns import Column
 
-_INTERNAL = {*UNREAD_FIELDS, "position", "answers", "lowest", "highest", "moved", "agenda_lock", "series"}
+_INTERNAL = {*UNLISTED_FIELDS, "position", "answers", "lowest", "highest", "moved", "agenda_lock", "series"}
 
 
 class ListAdmin(ReadOnlyAdmin):

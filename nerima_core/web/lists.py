@@ -23,8 +23,8 @@ from nerima_core.organization.department_names import division_of, organ_of
 from nerima_core.web.base import PageMixin
 from nerima_core.web.columns import Column, ColumnKind, extra_column
 from nerima_core.web.facets import panels
-from nerima_core.web.facets.definitions import department_in
-from nerima_core.web.facets.former_names import with_present_names
+from nerima_core.web.facets.definitions import department_path_of
+from nerima_core.web.facets.former_names import with_current_column_names
 from nerima_core.web.facets.queries import ListQuery
 from nerima_core.web.filters import (
     ChipFilter,
@@ -82,10 +82,10 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         rows, errors = self.listed, list(self.query.errors.values())
         if panels.APPLY in request.GET and not errors:  # shorten the URL: the form sends hundreds of empty fields
             return HttpResponseRedirect(request.path + panels.url(self.query))
-        if self.exportable and list_exports.asks_json(request):
+        if self.exportable and list_exports.wants_json(request):
             errors += [self.as_of.error] if self.as_of.error else []
-            return list_exports.json_refusal(errors) if errors else self.export(rows)
-        if self.exportable and list_exports.asked(request) and not errors:
+            return list_exports.json_error_response(errors) if errors else self.export(rows)
+        if self.exportable and list_exports.requested_format(request) and not errors:
             return self.export(rows)
         page = self.paginate(rows)
         columns = self.query.with_cells(page.rows)
@@ -127,7 +127,7 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         rows, columns = self.get_rows(), self.get_columns()
         every = [*columns, *self._department_columns(rows, columns)]
         # Replace old column names in the request itself, because the page's links and its export read it too.
-        self.request.GET = with_present_names(self.request.GET, every)  # type: ignore[assignment]
+        self.request.GET = with_current_column_names(self.request.GET, every)  # type: ignore[assignment]
         return ListQuery(self.request.GET, every, rows, self)
 
     @cached_property
@@ -137,7 +137,7 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
 
     def _department_columns(self, rows: Any, columns: Sequence[Column]) -> list[Column]:
         values = [one.value for one in columns if isinstance(one.value, str)] if isinstance(rows, QuerySet) else []
-        path = self.department or next(filter(None, (department_in(rows.model, value) for value in values)), None)
+        path = self.department or next(filter(None, (department_path_of(rows.model, value) for value in values)), None)
         levels = {"部": division_of, "実施機関": organ_of} if path else {}
         taken = {column.label for column in columns}
         return [
@@ -208,7 +208,7 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         links.
         """
         search = next((one for one in self.filters if isinstance(one, SearchFilter)), None)
-        empty = {} if page.rows else self._how_to_begin() | self.get_empty()
+        empty = {} if page.rows else self._first_row_hint() | self.get_empty()
         frame = {
             "title": self.title,
             "count": self.get_count(page),
@@ -252,7 +252,7 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         If the user has sorted the list, it names that order instead of the default one.
         """
         caption = self.caption.format(view=self, day=format_date(self.day))
-        if not (order := panels.order_words(self.query)):
+        if not (order := panels.sort_order_label(self.query)):
             return caption
         what = [part for part in caption.partition("。")[0].split("、") if not part.endswith("順")]
         return f"{'、'.join(what)}。{order}。"
@@ -310,7 +310,7 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         """Return overrides for the empty list's message: `title`, `why`, and a link's `url` and `action`."""
         return {}
 
-    def _how_to_begin(self) -> dict[str, str]:
+    def _first_row_hint(self) -> dict[str, str]:
         """Return the hint and link for adding the first row; `{}` if the list is filtered or the user
         may not add one.
         """
@@ -322,7 +322,7 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
             why += "Excelの台帳がある場合は、「取込み」で一括して登録できます。"
         return {"why": why, "url": reverse(route), "action": "新規に登録"}
 
-    def nothing_on_the_day(self, title: str) -> dict[str, str]:
+    def empty_message_for_day(self, title: str) -> dict[str, str]:
         """Return an empty-list message that names the as-of date (基準日) and links to the unfiltered list.
 
         Return `{}` if the request has no query string. Meant for `get_empty`.
@@ -347,7 +347,7 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         each = rows.iterator(_EXPORT_CHUNK) if isinstance(rows, QuerySet) else rows
         columns = [column.for_export() for column in self.query.with_cells()]
         export = list_exports.of(self.get_export_title(), columns, self.present(each), self.day)
-        return list_exports.answer(self.request, replace(export, conditions=self.get_conditions), rows)
+        return list_exports.export_response(self.request, replace(export, conditions=self.get_conditions), rows)
 
     def get_conditions(self) -> list[tuple[str, str]]:
         """Return the (label, text) lines in which an export records the list's name, date and active filters."""

@@ -40,12 +40,12 @@ def remember(request: HttpRequest, total: int, urls: Iterable[Iterable[str]]) ->
     setattr(request, _ATTRIBUTE, _Count(total, int(time.time()), pages[:_MOST_TASKS]))
 
 
-def keep(request: HttpRequest) -> None:
+def mark_no_task_completed(request: HttpRequest) -> None:
     """Mark the request as completing no task, so that the menu's count stays, as when an interview saves an answer."""
     setattr(request, _KEEPS, True)
 
 
-def settle(request: HttpRequest) -> None:
+def mark_as_step(request: HttpRequest) -> None:
     """Mark the request as a step that may complete a task, although its route normally only edits.
 
     An example is a review page that returns a filing to its department.

@@ -25,7 +25,7 @@ class MenuPosition:
 
 
 @lru_cache(maxsize=2048)
-def place_of(route: str, roles: frozenset[str], off: frozenset[str] = frozenset()) -> MenuPosition:
+def menu_position_of(route: str, roles: frozenset[str], off: frozenset[str] = frozenset()) -> MenuPosition:
     """Return the route's position in the menu of these roles, with the features in `off` switched off.
 
     A page outside the menu highlights the item from which it is reached.

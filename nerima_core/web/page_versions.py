@@ -22,7 +22,7 @@ from nerima_core.history.related_objects import Relation, with_parts
 from nerima_core.history.sealed import STAND_IN, HoldsSealed
 from nerima_core.organization import rules
 from nerima_core.organization.middleware import page_action
-from nerima_core.organization.permissions.version_checked_actions import SHOWN
+from nerima_core.organization.permissions.version_checked_actions import VERSION_CHECKED_PARTS
 from nerima_core.web.routes import Route
 
 # takes a row's last history row, and returns whether the user already knows of that change
@@ -35,7 +35,7 @@ def step_path(request: HttpRequest, route: Route | None = None) -> str:
     Pass `route` for a form embedded in another page.
     """
     is_routed = route or request.resolver_match  # an error page may have none
-    return (route or request).path if is_routed and _action(request, route) in SHOWN else ""
+    return (route or request).path if is_routed and _action(request, route) in VERSION_CHECKED_PARTS else ""
 
 
 def is_required(request: HttpRequest, route: Route | None = None) -> bool:
@@ -43,7 +43,7 @@ def is_required(request: HttpRequest, route: Route | None = None) -> bool:
 
     Pass `route` for a form embedded in another page.
     """
-    return request.method == "POST" and _action(request, route) in SHOWN
+    return request.method == "POST" and _action(request, route) in VERSION_CHECKED_PARTS
 
 
 def _action(request: HttpRequest, route: Route | None) -> str:
@@ -59,13 +59,13 @@ def check(
     """
     if not is_required(request, route):
         return
-    opening = page_tokens.sent_opening(request)
+    opening = page_tokens.submitted_page_view(request)
     if opening is None or opening.step != step_path(request, route):
         raise StalePage
     newer = Link.objects.filter(sequence__gt=opening.position)
     if not (tables := set(newer.values_list("table", flat=True).distinct())):
         return
-    parts = [_part(request, name) for name in SHOWN[_action(request, route)]]
+    parts = [_part(request, name) for name in VERSION_CHECKED_PARTS[_action(request, route)]]
     found: list[changes.Change] = []
     for model, keys in with_parts(rows, parts).items():
         if (table := model.history.model._meta.db_table) in tables:  # type: ignore[attr-defined]

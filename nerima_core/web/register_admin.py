@@ -137,7 +137,7 @@ class RegisterAdminMixin(admin.ModelAdmin):  # type: ignore[type-arg]
 
     def changelist_view(self, request: Any, extra_context: dict[str, Any] | None = None) -> HttpResponse:
         """Render the admin list with export and import links, or with `?export=` return the filtered rows as a file."""
-        if list_exports.asked(request):
+        if list_exports.requested_format(request):
             return self._export(request)
         tools = []
         if self.has_export_permission(request):
@@ -163,4 +163,4 @@ class RegisterAdminMixin(admin.ModelAdmin):  # type: ignore[type-arg]
         export = list_exports.Export(
             register.label, *whole(register.resource, entries), timezone.localdate(), "すべての項目"
         )
-        return list_exports.answer(request, export, entries)
+        return list_exports.export_response(request, export, entries)

@@ -25,7 +25,7 @@ from nerima_core.common.wareki import format_date
 from nerima_core.history import conflicts, lost_updates, page_tokens
 from nerima_core.history.actions import Effect
 from nerima_core.history.errors import DomainError, StaleEdit, StalePage
-from nerima_core.history.no_op_saves import held_rows
+from nerima_core.history.no_op_saves import unchanged_rows
 from nerima_core.organization.edit_effects import Unconfirmed
 from nerima_core.organization.permissions import RULES
 from nerima_core.organization.permissions.grants import EDITS
@@ -132,7 +132,7 @@ class ServiceStep(PageMixin):
     def finish(self, result: Any) -> Any:
         """Queue the success message, and return the redirect target from `get_next_url`."""
         if message := self.get_success_message(result):
-            messages.success(self.request, "変更はありません。" if held_rows() else message)
+            messages.success(self.request, "変更はありません。" if unchanged_rows() else message)
         return self.get_next_url(result)
 
 
@@ -315,11 +315,11 @@ class FormStep(ServiceStep, FormMixin):
             except StalePage as stale:
                 self.stale = stale
             except Unconfirmed as question:
-                question.ask_in(form)
+                question.show_checkbox(form)
             except lost_updates.LostUpdate as conflict:
                 # The form was built from the current rows. A field that starts empty shows no stored value, so it is
                 # not listed.
-                differences = conflicts.refuse_form(form, conflict, conflicts.reopened(form, form.initial))
+                differences = conflicts.report_edit_conflict(form, conflict, conflicts.unbound_copy(form, form.initial))
                 self.differences = [difference for difference in differences if difference.before]
             except StaleEdit as conflict:
                 self.differences = self.compare(form, conflict)
@@ -352,7 +352,7 @@ class FormStep(ServiceStep, FormMixin):
         vars(self).pop("subject", None)  # some views cache it
         self.object = self.get_object()
         unbound = {name: value for name, value in self.get_form_kwargs().items() if name not in {"data", "files"}}
-        return conflicts.refuse_form(form, conflict, self.get_form_class()(**unbound))
+        return conflicts.report_edit_conflict(form, conflict, self.get_form_class()(**unbound))
 
     def get_breadcrumbs(self) -> list[str]:
         """Return the breadcrumbs above this page as a flat list of alternating labels and URLs, for the

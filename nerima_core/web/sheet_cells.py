@@ -85,7 +85,7 @@ def cells_of(
     try:
         context = sheet.context(values, layout, baseline)
     except WORDING_ERRORS as error:
-        if refusal := request_layouts.refusal_of(layout):
+        if refusal := request_layouts.broken_layout_error(layout):
             raise refusal from error
         raise
     # A sheet that nests rows on paper, or has an annex, lists them flat as `cells`.

@@ -10,7 +10,7 @@ from nerima_core.organization import rules
 from nerima_core.organization.models import User
 
 
-def answer_late(request: HttpRequest, refusal: rules.NotPermitted) -> HttpResponse | None:
+def state_conflict_response(request: HttpRequest, refusal: rules.NotPermitted) -> HttpResponse | None:
     """Return a 409 page if only the row's current state forbids the action, and otherwise None.
 
     The page shows that state, a link to the row or its case, and the user's input. The result is also None if the user

@@ -7,7 +7,7 @@ from django.shortcuts import get_object_or_404, resolve_url
 
 from nerima_core.common.views import htmx_redirect
 from nerima_core.organization import rules
-from nerima_core.organization.strike_outs import StrikeOut, refusal_of, strike_out
+from nerima_core.organization.strike_outs import StrikeOut, strike_out, strike_out_blocker
 from nerima_core.web.forms import ReasonForm
 from nerima_core.web.service_views import ServiceFormView
 
@@ -62,4 +62,4 @@ class StrikeOutView(ServiceFormView):
         """Return the reason, if any, why the row cannot be struck out, so that it is shown before the form is filled
         in.
         """
-        return {"refusal": "" if form.is_bound else refusal_of(self.object, self.kind, self.user)}
+        return {"refusal": "" if form.is_bound else strike_out_blocker(self.object, self.kind, self.user)}

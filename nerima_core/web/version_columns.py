@@ -28,7 +28,7 @@ def state_chips(version: Any, state: tuple[str, str]) -> SafeString:
     return SafeString(" ".join([state_chip(*state), *marks]))
 
 
-def found_by_old(passage: Any) -> str:
+def old_text_match_html(passage: Any) -> str:
     """Render the passage of earlier text that matched the search, to show under a row's name; "" if there is none."""
     return render_to_string("ui/_found_by_old.html", {"passage": passage}) if passage else ""
 

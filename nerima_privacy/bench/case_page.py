@@ -22,7 +22,7 @@ from nerima_privacy.bench.visitors import Visitor
 FEW, MANY, MOST_QUERIES = 2, 100, 60
 
 
-def desk_lines(ward: BenchWard) -> Iterator[Line]:
+def case_page_lines(ward: BenchWard) -> Iterator[Line]:
     """Yield the query counts of the case page and its preview, with many documents (value) and with few (floor)."""
     few, many = ([statements(call) for call in visit(ward.office, count)] for count in (FEW, MANY))
     for name, *counts in zip(("決定の画面", "決定通知書のプレビュー"), many, few, strict=True):

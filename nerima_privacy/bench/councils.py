@@ -23,7 +23,7 @@ from councils.papers.packet import papers_of, print_packet
 from councils.papers.services import add_paper, attach
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.printing import pdf, pdf_cache, sheets
-from nerima_core.printing.packet_binding import pages_of
+from nerima_core.printing.packet_binding import count_pages
 from nerima_privacy.bench.rows import BenchWard, written
 from nerima_privacy.bench.timing import Line, in_turn, line, milliseconds, within
 from nerima_privacy.bench.visitors import Visitor
@@ -51,7 +51,7 @@ def _packet_lines(count: int, rounds: int) -> Iterator[Line]:
     with transaction.atomic():
         meeting = _meeting_with_papers(count)
         today = timezone.localdate()
-        pages = pages_of(print_packet(meeting, today, False))
+        pages = count_pages(print_packet(meeting, today, False))
 
         def afresh() -> None:
             caches[pdf_cache.CACHE].clear()

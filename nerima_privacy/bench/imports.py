@@ -16,7 +16,7 @@ from nerima_core.search.writing import renew_after, renew_waiting
 from nerima_privacy.bench.rows import BenchWard
 from nerima_privacy.bench.timing import MEGABYTES, Line, in_turn, line, milliseconds, peak_megabytes
 from registry.activities.models import Activity, ActivityVersion
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 HEADER = [
     "業務登録番号", "業務の名称", "所管課", "登録年月日", "業務の目的", "対象者（個人の範囲）", "記録項目",
@@ -93,7 +93,7 @@ def _insert(ward: BenchWard, content: bytes) -> None:
     models.QuerySet(Activity).bulk_create(activities, batch_size=500)
     versions = [
         ActivityVersion(
-            activity=activity, department=ward.linkage.proposal.department, status=ActivityStatus.REGISTERED,
+            activity=activity, department=ward.linkage.proposal.department, status=FilingStatus.REGISTERED,
             name=row["業務の名称"], purpose=row["業務の目的"], subjects=row["対象者（個人の範囲）"],
             items=row["記録項目"], persons=row["対象者の人数"], media=row["記録の媒体"], valid_from=TODAY,
         )

@@ -28,7 +28,7 @@ from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices import jobs
 from nerima_core.notices.models import UNFINISHED, Job, JobState
 from nerima_core.notices.tasks import send_text
-from nerima_core.notices.workers.supervisor import Keeper
+from nerima_core.notices.workers.supervisor import Supervisor
 from nerima_core.organization.models import Department, DepartmentKind, Role, User
 from nerima_privacy.bench import redaction, redaction_engine, requests, rows, run, saves
 from nerima_privacy.bench.timing import Line, line, milliseconds
@@ -73,7 +73,7 @@ def _worker() -> Iterator[None]:
 
     It is forked, so it uses the benchmark's database. It sends no mail.
     """
-    worker = Keeper(partial(call_command, "db_worker", reload=False))
+    worker = Supervisor(partial(call_command, "db_worker", reload=False))
     with (
         tempfile.TemporaryDirectory(prefix="bench-") as folder,
         override_settings(

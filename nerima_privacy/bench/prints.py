@@ -38,7 +38,7 @@ from nerima_privacy.bench.timing import Line, line, milliseconds, timed
 from nerima_privacy.bench.visitors import Visitor
 from registry.activities.models import ActivityVersion
 from registry.activities.sheets import BATCH
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 from registry.records.models import LinkageVersion
 from registry.records.sheets.kinds import LINKAGE
 
@@ -107,7 +107,7 @@ def _issued_letter(kind: OutcomeKind, serial: int) -> Letter:
 def batch_line(ward: BenchWard) -> Line:
     """BATCH sheets as one volume with contents, page numbers and bookmarks, against as many bare prints."""
     office, url = Visitor(ward.office), reverse("print_activities")
-    versions = ActivityVersion.objects.filter(status=ActivityStatus.REGISTERED, valid_to=None)
+    versions = ActivityVersion.objects.filter(status=FilingStatus.REGISTERED, valid_to=None)
     count = SHEETS if ward.most_rounds > 1 else FEW_SHEETS
     rows = list(BATCH.rows(ward.office, versions.values("pk")).order_by("-pk")[:count])
     sheet, today = sheets.get(BATCH.sheet), timezone.localdate()

@@ -15,7 +15,7 @@ from nerima_core.history import bulk
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role, User
 from registry.activities.models import Activity, ActivityVersion
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 from registry.records.demo.demo import load_ward
 from registry.records.models import LinkageVersion, OutOfPurposeUseVersion, OutsourcingVersion, Proposal, RecordVersion
 from registry.records.proposals.services import drafting
@@ -74,7 +74,7 @@ def add_sheets(proposal: Proposal, *, kind: RecordKind, count: int, actor: User)
 
 def add(count: int, first: int = 0) -> None:
     """Businesses number `first` to `count`, each with a file of a linkage, a use and an outsourcing in force."""
-    version = ActivityVersion.objects.filter(status=ActivityStatus.REGISTERED).earliest("pk")
+    version = ActivityVersion.objects.filter(status=FilingStatus.REGISTERED).earliest("pk")
     linkage = LinkageVersion.objects.filter(status=Status.DECIDED).select_related("proposal").earliest("pk")
     use = OutOfPurposeUseVersion.objects.filter(valid_from__isnull=False).earliest("pk")
     outsourcing = OutsourcingVersion.objects.filter(valid_from__isnull=False, valid_to__isnull=True).earliest("pk")

@@ -71,7 +71,7 @@ def lines(row_count: int, most_rounds: int) -> Iterator[Line]:
         yield from pages.page_statement_lines(few, many)
         yield from incidents.incident_statement_lines(few_of_incidents, incidents.incident_statements(ward))
         yield requests.request_statement_line(few_of_requests, requests.request_statements(ward))
-        yield from case_page.desk_lines(ward)
+        yield from case_page.case_page_lines(ward)
         yield reports.report_statement_line(few_of_a_report, reports.report_statements())
         yield searches.search_statement_line(few_in_search, many_in_search)
         yield saves.save_statement_line(few_in_save, many_in_save)

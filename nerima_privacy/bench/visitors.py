@@ -46,7 +46,7 @@ class Visitor:
 
     def post(self, url: str, data: dict[str, Any], *, status: int = 200, step: str = "") -> HttpResponse:
         """What the server answers to a form; `status` 303 or 302 after a save. `step`: as `page_versions.step_path`."""
-        opening = page_tokens.new_opening(_END_OF_TRAIL)._replace(step=step)
+        opening = page_tokens.new_page_view(_END_OF_TRAIL)._replace(step=step)
         token = page_tokens.sign(opening, self.user.pk)
         return _expect(self.client.post(url, {page_tokens.FIELD: token} | data, secure=True), status)
 

@@ -24,7 +24,7 @@ class HomeConfig(AppConfig):
         from nerima_core.signin.ldap import comparison
         from nerima_core.web.tasks import reminders
         from nerima_privacy.home import issued_sheets, sheet_samples
-        from nerima_privacy.home.layout_localization import follow_release, follow_ward
+        from nerima_privacy.home.layout_localization import seed_layouts_after_migrate, update_layouts_for_ward
         from registry.records.demo.demo import register_part
 
         housekeeping.register(lambda now: discard_old_files(actor=SYSTEM, at=now), "保存期間が経過したファイルの削除")
@@ -32,7 +32,7 @@ class HomeConfig(AppConfig):
         housekeeping.register(storage.sweep_unfinished, "書込みが中断したファイルの削除")
         housekeeping.register(remove_unclaimed, "保存に失敗したファイルの削除")
         housekeeping.register(services.tidy, "古いログイン情報の削除")
-        housekeeping.register(pdf_cache.tidy, "古い印刷データの削除")
+        housekeeping.register(pdf_cache.delete_expired, "古い印刷データの削除")
         housekeeping.register(exposures.queue_review, "配布・公表済みファイルの点検")
         nightly.register(rechecks.run_all, "終了した記録の点検")
         hourly.register(rechecks.run_outdated, "終了した記録の再点検")
@@ -41,9 +41,9 @@ class HomeConfig(AppConfig):
         hourly.register(hourly.giving_way(reminders.send_hourly), "要対応の通知", at_start=False)
         hourly.register(hourly.giving_way(reminders.send_legal), "法定の期限の通知", at_start=False)
         hourly.register(comparison.compare_all, "利用者と認証基盤の照合")
-        rows_written.connect(follow_ward, sender=Ward)
+        rows_written.connect(update_layouts_for_ward, sender=Ward)
         # The signal is sent only for applications with models.
-        post_migrate.connect(follow_release, sender=apps.get_app_config("printing"))
+        post_migrate.connect(seed_layouts_after_migrate, sender=apps.get_app_config("printing"))
         register_part(lambda ward: register_issued())  # after the parts of all apps, which write papers as issued
         issued_sheets.register()
         sheet_samples.register()

@@ -14,7 +14,7 @@ from nerima_core.web.tasks import Priority, TaskSource, queries
 from nerima_core.web.tasks.registry import sources_for
 from nerima_core.web.tasks.sources import MANY, USERS_A_DAY, prefetch_departments
 from nerima_privacy.home.worklist import manager_tasks
-from nerima_privacy.home.worklist.grouping import ROWS, Batch, RowGroup, by_week, pile_of
+from nerima_privacy.home.worklist.grouping import ROWS, Batch, RowGroup, build_row_group, split_by_week
 from nerima_privacy.home.worklist.rows import Tier, WorklistRow, row_for, urgency
 
 LEAST_READ = 10  # tasks read per source, so that a long source hides no other
@@ -71,7 +71,7 @@ def inbox_of(user: User, day: date, room: int = ROWS, trail: dict[int, object] |
         read = partial(_read, group, room, alike if all(source.memo for source in group) else key)
         readings += _MEMOS[module].get(key, read, trail=group[0].shared("trail", dict))
     readings += _read([source for source in sources if source.is_live], room)
-    return _arranged(readings, room)
+    return _build_inbox(readings, room)
 
 
 def _sources(user: User, day: date) -> list[TaskSource]:
@@ -86,9 +86,9 @@ def _sources(user: User, day: date) -> list[TaskSource]:
     return sources
 
 
-def _arranged(readings: Sequence[_Reading], room: int) -> Inbox:
-    own = pile_of([batch for reading in readings for batch in reading.own], room)
-    awaited = pile_of([reading.awaited for reading in readings], room)
+def _build_inbox(readings: Sequence[_Reading], room: int) -> Inbox:
+    own = build_row_group([batch for reading in readings for batch in reading.own], room)
+    awaited = build_row_group([reading.awaited for reading in readings], room)
     return Inbox(own, awaited)
 
 
@@ -127,8 +127,8 @@ def _reading(found: queries.OpenTasks, limit: int) -> _Reading:
     awaited = Batch(source, [row for row in rows if row.task.is_awaited])
     unread = range(len(rows), found.total)
     if source.counted_in:
-        return _Reading(by_week(own._replace(unread=unread)), awaited)
-    return _Reading(by_week(own), awaited._replace(unread=unread))
+        return _Reading(split_by_week(own._replace(unread=unread)), awaited)
+    return _Reading(split_by_week(own), awaited._replace(unread=unread))
 
 
 def _watched_reading(found: queries.OpenTasks, limit: int) -> _Reading:
@@ -141,7 +141,7 @@ def _watched_reading(found: queries.OpenTasks, limit: int) -> _Reading:
     return _Reading([Batch(source, near, unread)], Batch(source, []))
 
 
-def folded_row(inbox: Inbox, code: str, key: str) -> WorklistRow | None:
+def find_summary_row(inbox: Inbox, code: str, key: str) -> WorklistRow | None:
     """Return the inbox row that summarizes many tasks of the source `code`, or None if there is no such row.
 
     Prefer the row whose first task has `key`. That task may have been completed since the link was made.
@@ -150,14 +150,14 @@ def folded_row(inbox: Inbox, code: str, key: str) -> WorklistRow | None:
     return min(rows, key=lambda row: row.task.key != key, default=None)
 
 
-def by_department(
+def tasks_by_department(
     user: User, day: date, code: str, department: str = "", folded: WorklistRow | None = None
 ) -> list[tuple[str, list[WorklistRow]]]:
     """Return the user's tasks from the sources with `code` as (department name, rows) pairs, most urgent first.
 
     `department` limits the result to one department, and `folded` to the tasks that this summary row covers.
     """
-    sources = [source for source in queries.offered(user, day) if source.code == code]
+    sources = [source for source in queries.sources_offered_to(user, day) if source.code == code]
     ranks = None
     if folded:
         sources = [source for source in sources if source.key == folded.source.key]

@@ -21,7 +21,7 @@ from nerima_core.printing.models import SheetLayout
 logger = logging.getLogger("home.layout_words")
 
 
-def follow_ward(sender: Any, rows: list[Ward], **kwargs: Any) -> None:
+def update_layouts_for_ward(sender: Any, rows: list[Ward], **kwargs: Any) -> None:
     """Reword the print layouts to match the municipality's saved details. Receives `rows_written`.
 
     On the day of the initial setup the existing layouts are corrected. On later days new versions are started, so that
@@ -33,7 +33,7 @@ def follow_ward(sender: Any, rows: list[Ward], **kwargs: Any) -> None:
     reword_layouts(SYSTEM, rows[0].facts, earlier, since=today if is_set_up else None)
 
 
-def follow_release(using: str, **kwargs: Any) -> None:
+def seed_layouts_after_migrate(using: str, **kwargs: Any) -> None:
     """Seed this release's default layouts into a database that already has layouts. Receives `post_migrate`.
 
     This covers every way of upgrading. An empty database stays empty, so that a backup can be restored or moved into

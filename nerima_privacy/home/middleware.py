@@ -6,7 +6,7 @@ from django.core.exceptions import BadRequest
 from django.http import HttpRequest, QueryDict
 
 from nerima_core.common.middleware import Middleware
-from nerima_core.common.text import strip_invisible, without_marks, without_radicals
+from nerima_core.common.text import strip_invisible, without_bidi_controls, without_radicals
 
 
 class TypedTextMiddleware(Middleware):
@@ -29,6 +29,7 @@ def _readable(sent: Any) -> Any:
             raise BadRequest("NUL")
         is_password = "password" in name  # it must match the hash of what was typed before
         fields.setlist(
-            name, [without_marks(one) if is_password else without_radicals(strip_invisible(one)) for one in values]
+            name,
+            [without_bidi_controls(one) if is_password else without_radicals(strip_invisible(one)) for one in values],
         )
     return fields

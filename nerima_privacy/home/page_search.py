@@ -47,17 +47,17 @@ def find(text: str, user: User, day: date) -> list[Match]:
 
     Exact names rank first, then parts of names, then matches in other text.
     """
-    readings = [words for words, _ in synonyms.readings(text[:LONGEST_QUERY], _synonyms())]
+    readings = [words for words, _ in synonyms.query_variants(text[:LONGEST_QUERY], _synonyms())]
     asked = [(words, phrases) for words in readings if (phrases := understand(_key(words)).phrases)]
     ranked = []
     for one in destinations(day) if asked else ():
         names, whole = _keys(one.link.label, one.names, one.lines)
         ranks = [
-            (_closeness(phrases, names), _ORDER.index(one.kind), place, one.link.actions[0] not in PAGES)
+            (_name_match_rank(phrases, names), _ORDER.index(one.kind), place, one.link.actions[0] not in PAGES)
             for place, (_, phrases) in enumerate(asked)
             if all(phrase in whole for phrase in phrases)
         ]
-        if ranks and _may(user, one.link):
+        if ranks and _may_open(user, one.link):
             ranked.append((min(ranks), one))
     ranked.sort(key=lambda pair: (pair[0], len(pair[1].link.label)))
     return [_match(one, asked[rank[2]][0], user) for rank, one in ranked[:MOST]]
@@ -74,7 +74,7 @@ def find_by_words(text: str, user: User, day: date) -> list[Match]:
     return list({one.link: one for one in found}.values())[:MOST]
 
 
-def _closeness(phrases: tuple[str, ...], names: tuple[str, ...]) -> int:
+def _name_match_rank(phrases: tuple[str, ...], names: tuple[str, ...]) -> int:
     if " ".join(phrases) in names:
         return 0
     return 1 if all(any(phrase in name for name in names) for phrase in phrases) else 2
@@ -87,11 +87,11 @@ def _match(one: Destination, words: str, user: User) -> Match:
     if not note and (line := next((line for line in one.lines if phrases[0] in _key(line)), "")):
         passages = marking.passages_of([Told("", line)], query, "")
         note = passages[0].pieces if passages else []
-    buttons = [button for button in one.buttons if _may(user, button)]
+    buttons = [button for button in one.buttons if _may_open(user, button)]
     return Match(one.kind.value, one.link, marking.marked(one.link.label, query), note, buttons)
 
 
-def _may(user: User, link: Link) -> bool:
+def _may_open(user: User, link: Link) -> bool:
     return all(rules.may(user, action) for action in link.actions)
 
 

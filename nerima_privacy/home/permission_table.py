@@ -17,7 +17,7 @@ def permission_table(request: HttpRequest) -> HttpResponse:
     if part not in parts:
         raise Http404
     roles = [role for role in permission_matrix.SHORT if role != Role.SYSTEM]
-    roles = [role for role in roles if not features.words_off_in(role.label)]
+    roles = [role for role in roles if not features.disabled_terms_in(role.label)]
     rows = [permission_matrix.row_of(rule, roles) for action, rule in PARTS[part].items() if features.is_on(action)]
     context = {"parts": parts, "part": part, "roles": roles, "rows": rows, "marks": permission_matrix.MARKS}
     return render(request, "home/permission_table.html", context)
@@ -25,4 +25,4 @@ def permission_table(request: HttpRequest) -> HttpResponse:
 
 def _parts_in_use() -> dict[str, str]:
     labels = {app: str(apps.get_app_config(app).verbose_name) for app in PARTS if any(map(features.is_on, PARTS[app]))}
-    return {app: label for app, label in labels.items() if not features.words_off_in(label)}
+    return {app: label for app, label in labels.items() if not features.disabled_terms_in(label)}

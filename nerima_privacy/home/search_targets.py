@@ -65,16 +65,20 @@ def destinations(day: date) -> list[Destination]:
     """Return all search targets on `day`, without filtering by permission. Takes one query."""
     ours, layouts = municipality.last_read(), SheetLayout.objects.as_of(day).exclude(code=OWN_LETTER)
     rows = layouts.values_list("code", "form_label", "title", "wording__ward")
-    return _read(tuple(row[:3] for row in rows if row[3] in {None, ours.name}), day, (ours, get_script_prefix()))
+    return _build_destinations(
+        tuple(row[:3] for row in rows if row[3] in {None, ours.name}), day, (ours, get_script_prefix())
+    )
 
 
 @lru_cache(maxsize=2)
-def _read(layouts: tuple[tuple[str, str, str], ...], day: date, words_and_urls: Hashable) -> list[Destination]:
-    forms = [_form(*layout, day) for layout in layouts if is_on(layout[0])]
+def _build_destinations(
+    layouts: tuple[tuple[str, str, str], ...], day: date, words_and_urls: Hashable
+) -> list[Destination]:
+    forms = [_layout_destination(*layout, day) for layout in layouts if is_on(layout[0])]
     return [*forms, *_pages(), *_actions(), *_settings(), *_sections()]
 
 
-def _form(code: str, number: str, title: str, day: date) -> Destination:
+def _layout_destination(code: str, number: str, title: str, day: date) -> Destination:
     """Return the search target for a layout: the form if staff fill it in, otherwise the layout's edit page."""
     name = name_of(code, title)
     label, names = f"{number}　{name}".strip(), (number, name)

@@ -12,7 +12,7 @@ from nerima_core.organization.http import SignedInRequest
 from nerima_core.web.error_handling import errors_to_form
 from nerima_privacy.home.first_run.forms import QuestionsForm
 from nerima_privacy.home.first_run.open_settings import open_settings
-from nerima_privacy.home.first_run.services import ACTION, is_started, start_municipality
+from nerima_privacy.home.first_run.services import ACTION, is_setup_done, start_municipality
 from nerima_privacy.home.starting import lacking
 
 _QUESTIONS = "home/first_run/questions.html"
@@ -20,7 +20,7 @@ _QUESTIONS = "home/first_run/questions.html"
 
 @require_GET
 def first_steps(request: SignedInRequest) -> HttpResponse:
-    if is_started() or not rules.may(request.user, ACTION):
+    if is_setup_done() or not rules.may(request.user, ACTION):
         context = {"settings": open_settings(request.user), "lacks_choices": bool(lacking())}
         return render(request, "home/first_steps.html", context)
     form = QuestionsForm(initial={"name": municipality.current().name})

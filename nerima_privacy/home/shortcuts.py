@@ -8,7 +8,7 @@ from nerima_core.organization import features, rules
 from nerima_core.organization.models import Role, User
 from nerima_core.organization.paper_approvals import works_alone
 from nerima_core.web.menu import PAGES
-from registry.records.planning.forms import intentions
+from registry.records.planning.forms import intention_choices
 from registry.records.sheets.kinds import KINDS
 
 _ICONS = {"outsourcing": "out", "linkage": "link", "out-of-purpose": "flow", "provision": "people"}
@@ -44,7 +44,7 @@ def purpose() -> str:
     return f"個人情報保護の事務（{subjects or '記録'}）を、期限とともに管理するシステムです。"
 
 
-def is_clerk(user: User) -> bool:
+def is_department_clerk(user: User) -> bool:
     """Return whether the user is a clerk without the office role.
 
     Such a user's home page begins with the filing shortcuts. For the office's own clerks it begins with the tasks.
@@ -59,7 +59,7 @@ def buttons(user: User, *, is_setting_up: bool = False) -> list[Shortcut]:
     urgent ones are shown: reporting an incident and receiving a request.
     """
     is_secretary = Role.SECRETARIAT in user.roles_today and rules.may(user, "create_meeting")
-    has_report_button = rules.may(user, "report_incident") and not is_clerk(user)
+    has_report_button = rules.may(user, "report_incident") and not is_department_clerk(user)
     routine = [
         (rules.may(user, "move_staff"), Shortcut("一括異動", reverse("move_staff"), "out")),
         (rules.may(user, "edit_organization"), Shortcut("担当と異動", reverse("people_list"), "people")),
@@ -74,7 +74,7 @@ def buttons(user: User, *, is_setting_up: bool = False) -> list[Shortcut]:
     return [button for is_shown, button in offered if is_shown]
 
 
-def starts(user: User) -> list[Shortcut]:
+def filing_shortcuts(user: User) -> list[Shortcut]:
     """Return the shortcuts that start a filing or an incident report, labelled by what the department wants to do.
 
     The list is empty unless the user is a clerk, a department head or the only officer.
@@ -84,15 +84,15 @@ def starts(user: User) -> list[Shortcut]:
     filings = [Shortcut(words, reverse(route), *look) for route, words, *look in _FILINGS if rules.may(user, route)]
     if rules.may(user, "find_procedures"):
         guide = reverse("find_procedures")
-        for code, words in intentions():
+        for code, words in intention_choices():
             filings.append(Shortcut(words, f"{guide}?kind={code}", _ICONS[code], KINDS[code].label))
         filings.append(Shortcut("必要な手続を調べる", guide, "info", "マイナンバーを扱う場合、分からない場合"))
-    if is_clerk(user) and rules.may(user, "report_incident"):
+    if is_department_clerk(user) and rules.may(user, "report_incident"):
         filings.append(Shortcut("事故を報告", reverse("report_incident"), "alert", "誤送付、紛失など", "is-alert"))
     return filings
 
 
-def lookups(user: User) -> list[Shortcut]:
+def auditor_shortcuts(user: User) -> list[Shortcut]:
     """Return an auditor's links to the register lists, or [] for other users.
 
     They put each register one click from the home page, and a record as of a past day three clicks.

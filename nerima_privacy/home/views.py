@@ -11,12 +11,12 @@ from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
 from nerima_core.web.menu_counts import remember
 from nerima_privacy.home import services, shortcuts
-from nerima_privacy.home.first_run.services import ACTION, is_started
-from nerima_privacy.home.first_run.setup_checklist import outset_of
-from nerima_privacy.home.inbox import by_department, folded_row, inbox_of
+from nerima_privacy.home.first_run.services import ACTION, is_setup_done
+from nerima_privacy.home.first_run.setup_checklist import setup_checklist_for
+from nerima_privacy.home.inbox import find_summary_row, inbox_of, tasks_by_department
 from nerima_privacy.home.panels import panels_of
 from nerima_privacy.home.worklist.grouping import ROWS
-from nerima_privacy.home.worklist.week import folds, sections
+from nerima_privacy.home.worklist.week import collapsible_sections, sections
 
 LONG = 500  # rows after さらに表示
 
@@ -28,8 +28,8 @@ def home(request: SignedInRequest) -> HttpResponse:
     if code := request.GET.get("source"):
         folded = None
         if key := request.GET.get("row"):
-            folded = folded_row(inbox_of(user, today, room), code, key)
-        groups = by_department(user, today, code, request.GET.get("department", ""), folded)
+            folded = find_summary_row(inbox_of(user, today, room), code, key)
+        groups = tasks_by_department(user, today, code, request.GET.get("department", ""), folded)
         return render(request, "home/tasks.html", {"groups": groups, "total": sum(len(rows) for _, rows in groups)})
     trail: dict[int, object] = {}
     inbox = inbox_of(user, today, room, trail)
@@ -38,22 +38,22 @@ def home(request: SignedInRequest) -> HttpResponse:
     # A ward that works needs no guide, and no query for it. A new one has only its first backup waiting.
     is_at_work = inbox.awaited.rows or any(not row.source.is_live for row in inbox.own.rows)
     panels = panels_of(user, today, trail)
-    is_clerk = shortcuts.is_clerk(user)
-    outset = outset_of(user, today, trail)
+    is_clerk = shortcuts.is_department_clerk(user)
+    outset = setup_checklist_for(user, today, trail)
     context = {
         "purpose": shortcuts.purpose(),
         "inbox": inbox,
         "sections": sections(current.rows, today),
-        "folds": folds(inbox.own),
+        "folds": collapsible_sections(inbox.own),
         "panels": panels,
         "outset": outset,
         "has_lead": outset is not None or is_clerk or panels.leads_with_meeting or panels.searches_history,
         "more_url": "" if is_long else "?more=1",
         "buttons": shortcuts.buttons(user, is_setting_up=outset is not None),
         "starts_first": is_clerk,
-        "starts": shortcuts.starts(user),
-        "lookups": shortcuts.lookups(user),
-        "first_steps": not is_at_work and rules.may(user, ACTION) and not is_started(),
+        "starts": shortcuts.filing_shortcuts(user),
+        "lookups": shortcuts.auditor_shortcuts(user),
+        "first_steps": not is_at_work and rules.may(user, ACTION) and not is_setup_done(),
     }
     return render(request, "home/home.html", context)
 

@@ -13,7 +13,7 @@ class OperationsConfig(AppConfig):
         from nerima_core.files import issued_pdfs
         from nerima_core.notices import hourly, housekeeping, mail_filters
 
-        housekeeping.register(lambda now: issued_pdfs.print_owed(), "発出した書類の保管")
+        housekeeping.register(lambda now: issued_pdfs.render_outstanding(), "発出した書類の保管")
         hourly.register(_notify, "稼働状況の通知")
         mail_filters.register(_is_worth_mailing)
 

@@ -43,7 +43,7 @@ def move(url: str, report: Report) -> int:
     """
     _require_source()
     with _connected(url) as target:
-        _claim(target)
+        _lock_and_empty_target(target)
         report("表を作成しています…")
         _manage(url, "migrate", "--verbosity=0")
         with snapshot():
@@ -96,7 +96,7 @@ def _connected(url: str) -> Iterator[BaseDatabaseWrapper]:
         target.close()
 
 
-def _claim(target: BaseDatabaseWrapper) -> None:
+def _lock_and_empty_target(target: BaseDatabaseWrapper) -> None:
     """Lock the target database until the connection closes, and leave only the marker table in it.
 
     Raises MoveRefused if it is already locked, is not UTF8, or has tables that are not from an unfinished move.
@@ -138,7 +138,7 @@ def _copy_all(target: BaseDatabaseWrapper, report: Report) -> dict[str, int]:
             _copy(model, target)
             done += count
             report(f"{100 * done // total:3}%　{model._meta.db_table}　{count:,}件")
-    _continue_numbers(target, tables)
+    _copy_sequences(target, tables)
     target.commit()
     target.set_autocommit(True)
     return counts
@@ -159,7 +159,7 @@ def _copy(model: Any, target: BaseDatabaseWrapper) -> None:
         raise MoveRefused(f"表 {model._meta.db_table} を複写できません（{reason}）。") from error
 
 
-def _continue_numbers(target: BaseDatabaseWrapper, tables: list[Any]) -> None:
+def _copy_sequences(target: BaseDatabaseWrapper, tables: list[Any]) -> None:
     """Set the target's primary key sequences to continue from SQLite's.
 
     A deleted row's id must not be reused, because the audit trail and URLs may still refer to it.

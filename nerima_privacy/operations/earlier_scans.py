@@ -25,7 +25,7 @@ def mark_unread() -> None:
     scans = OriginalPage.objects.filter(reading=Reading.OCR, original__is_removed=False, case__closed_on=None)
     scans = scans.filter(case__erased_on=None).select_related("case__key")
     for stored in StoredFile.objects.filter(pk__in=scans.values("text_file")):
-        texts = json.loads(issued_pdfs.unsealed(stored))
+        texts = json.loads(issued_pdfs.decrypted_content(stored))
         pages = [page for page in scans.filter(text_file=stored) if "unread" not in texts[str(page.pk)]]
         for page in pages:
             page.reading = Reading.UNREAD

@@ -12,7 +12,7 @@ from nerima_core.common import temp_files
 
 def collect() -> None:
     call_command("collectstatic", interactive=False, verbosity=0)
-    with temp_files.whole_file(_stamp()) as file:
+    with temp_files.atomic_file(_stamp()) as file:
         file.write(_fingerprint().encode())
 
 

@@ -28,7 +28,7 @@ logger = logging.getLogger("operations.upgrade")
 Progress = Callable[[str], None]
 
 
-def usual_folder() -> Path:
+def default_backup_folder() -> Path:
     """Return the default folder for the pre-upgrade backup, creating it if needed.
 
     This is the nightly backups' folder if that is writable, and otherwise `backups` in VAR_DIR.
@@ -39,7 +39,7 @@ def usual_folder() -> Path:
     return folder
 
 
-def own_identity() -> Path:
+def local_private_key_path() -> Path:
     """Return the path of the age private key for pre-upgrade backups on a personal machine.
 
     The key is a file in VAR_DIR, like the other keys on such a machine.
@@ -47,14 +47,14 @@ def own_identity() -> Path:
     return Path(settings.VAR_DIR).absolute() / "backup-key"
 
 
-def own_recipient() -> str:
+def local_public_key() -> str:
     """Return the age public key for pre-upgrade backups on a personal machine, generating the key pair on first use.
 
     Raises ToolFailed.
     """
-    if not own_identity().exists():
-        databases.run(["age-keygen", "--output", str(own_identity())])
-    return databases.run(["age-keygen", "-y", str(own_identity())]).strip()
+    if not local_private_key_path().exists():
+        databases.run(["age-keygen", "--output", str(local_private_key_path())])
+    return databases.run(["age-keygen", "-y", str(local_private_key_path())]).strip()
 
 
 def steps(before: Anchor) -> Iterator[tuple[str, Callable[[Progress], object]]]:
@@ -87,7 +87,7 @@ def _discard_passwords(progress: Progress) -> None:
 
 
 def _rebuild_search(progress: Progress) -> None:
-    with municipality.holding(reads_on_demand=True):
+    with municipality.cache_scope(reads_on_demand=True):
         writing.rebuild(progress)
 
 
@@ -101,7 +101,7 @@ def _verify(anchor: Anchor, progress: Progress) -> None:
         )
 
 
-def way_back(backup: Path, *, has_own_key: bool) -> str:
+def rollback_instructions(backup: Path, *, has_own_key: bool) -> str:
     """Return numbered instructions for rolling back to the previous release from `backup`, with this installation's
     paths.
     """
@@ -125,7 +125,7 @@ def way_back(backup: Path, *, has_own_key: bool) -> str:
         lines.append(f"mv {shlex.quote(str(file))}* {there}")
     if settings.FILES_BUCKET:
         lines.append("空のバケットを作成し、FILES_BUCKET に指定します。")
-    identity = moved(own_identity()) if has_own_key else "- <秘密鍵のファイル"
+    identity = moved(local_private_key_path()) if has_own_key else "- <秘密鍵のファイル"
     lines.append(f"{settings.MANAGE_COMMAND} restore {moved(backup.absolute())} --identity {identity}")
     numbered = "".join(f"\n  {number}. {line}" for number, line in enumerate(lines, 1))
     return f"以前の版に戻す方法（更新後の入力は失われます。サーバーでの手順は docs/guide.md）：{numbered}"

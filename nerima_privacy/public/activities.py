@@ -19,7 +19,7 @@ from nerima_privacy.public.models import PublicPolicy
 from nerima_privacy.public.setting import Setting
 from registry.activities import links, sheets
 from registry.activities.models import ActivityVersion, CustomField
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 KIND = "activities"
 LABEL = "業務登録簿"
@@ -58,12 +58,12 @@ def removed_since(setting: Setting, day: date) -> int:
 
 
 def _in_force(setting: Setting, day: date) -> QuerySet:
-    found = sheets.printable().filter(status=ActivityStatus.REGISTERED)
+    found = sheets.printable().filter(status=FilingStatus.REGISTERED)
     return found.filter(in_force_on(day)) if setting.activity_fields else found.none()
 
 
 def _lasts(setting: Setting) -> Exists:
-    now = ActivityVersion.objects.as_of(setting.today).filter(status=ActivityStatus.REGISTERED)
+    now = ActivityVersion.objects.as_of(setting.today).filter(status=FilingStatus.REGISTERED)
     return Exists(now.filter(activity=OuterRef("activity")))
 
 
@@ -121,7 +121,7 @@ def page(key: UUID, setting: Setting) -> Page | None:
     known = list(
         links.with_boxes(sheets.printable(), setting.activity_fields, setting.today)
         .annotate(has_retractions=retractions.has_retractions())
-        .filter(activity__token=key, status=ActivityStatus.REGISTERED, valid_from__lte=setting.today)
+        .filter(activity__token=key, status=FilingStatus.REGISTERED, valid_from__lte=setting.today)
         .order_by("valid_from", "pk")
     )
     if not known:
@@ -212,10 +212,10 @@ def newest(setting: Setting, limit: int) -> list[Event]:
     """The newest events of the register; two statements, none while it is closed."""
     if not setting.activity_fields:
         return []
-    known = ActivityVersion.objects.filter(status=ActivityStatus.REGISTERED, valid_from__lte=setting.today)
+    known = ActivityVersion.objects.filter(status=FilingStatus.REGISTERED, valid_from__lte=setting.today)
     begun = known.order_by("-valid_from", "-pk").values("activity")[:limit]
     over = known.filter(abolished_on__lte=setting.today).order_by("-abolished_on", "-pk").values("activity")[:limit]
     rows = sheets.printable().filter(
-        Q(activity__in=begun) | Q(activity__in=over), status=ActivityStatus.REGISTERED, valid_from__lte=setting.today
+        Q(activity__in=begun) | Q(activity__in=over), status=FilingStatus.REGISTERED, valid_from__lte=setting.today
     )
     return events(rows, setting)[:limit]

@@ -41,7 +41,7 @@ def report(request: HttpRequest, year: int) -> HttpResponse:
     known = today()
     found = find_report(year, known)
     fragment = sheets.fragment(found, told(found), paging={"in_full": True})
-    context = {"current": "reports", "report": found, "fragment": fragment, "errata": errata.standing(found)}
+    context = {"current": "reports", "report": found, "fragment": fragment, "errata": errata.in_effect(found)}
     return show(request, "report", known, context)
 
 
@@ -59,9 +59,9 @@ def report_pdf(request: HttpRequest, year: int) -> HttpResponse:
     else:
         texts = [str(found), json.dumps([said, sheets.wording_of(found)])]
         with document_info.using(day=found.issued_on, numbers_pages=issued_pdfs.is_kept(sheets.CODE, found)):
-            content = pdf_cache.once(texts, lambda: sheets.printed(found, known.today, True, said))
+            content = pdf_cache.get_or_render(texts, lambda: sheets.printed(found, known.today, True, said))
     if request.GET.get("as_issued") != "1":
-        content = errata.appended(content, found, allow_missing=True)
+        content = errata.append_to_pdf(content, found, allow_missing=True)
     return inline_pdf(content, f"annual-report-{year}")
 
 

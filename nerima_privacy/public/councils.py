@@ -86,7 +86,7 @@ def minutes_pdf(request: HttpRequest, key: UUID) -> HttpResponse:
     fragment = sheets.render_fragment(sheets.get(sheet.CODE), sheet.public_values(found), _layout(found))
     (checked,) = output.checked([fragment], allow_missing=True)
     with document_info.using(day=found.corrected_on or found.published_on):
-        content = pdf_cache.once([str(found), checked], lambda: pdf.render([checked], title=str(found)))
+        content = pdf_cache.get_or_render([str(found), checked], lambda: pdf.render([checked], title=str(found)))
     return inline_pdf(content, f"minutes-{key}")
 
 

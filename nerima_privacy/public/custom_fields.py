@@ -15,7 +15,7 @@ def texts(version: FiledVersion, fields: Iterable[CustomField]) -> dict[str, str
     return {field.name: field.text_in(version.custom_values) for field in fields}
 
 
-def to_index(versions: Iterable[FiledVersion]) -> list[CustomField]:
+def fields_to_index(versions: Iterable[FiledVersion]) -> list[CustomField]:
     """Return the public custom fields of the versions' register, or [] if no version has a custom value to search."""
     for version in versions:
         if version.custom_values:

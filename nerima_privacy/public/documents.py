@@ -21,7 +21,7 @@ from registry.activities.models import Activity
 from registry.activities.search import KIND as ACTIVITY
 from registry.file_register.models import PublicEntry, PublishedState
 from registry.file_register.search import KIND as FILE
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 
 def register_documents() -> None:
@@ -45,7 +45,7 @@ def _files(identities: Collection[int]) -> list[Document]:
     states = PublishedState.objects.filter(entry__in=standing)
     said: dict[int, list[tuple[date, dict[str, str]]]] = defaultdict(list)
     states = states.select_related("version", "entry").order_by("-since", "-pk")
-    custom = custom_fields.to_index(state.version for state in states)
+    custom = custom_fields.fields_to_index(state.version for state in states)
     for state in states:
         said[state.entry.file_id].append((state.since, files.texts(state.version, custom)))
     named = labels(FILE_FIELDS + custom_fields.public_fields(custom))
@@ -58,13 +58,13 @@ def _activities(identities: Collection[int]) -> list[Document]:
     if not chosen:
         return []
     named = {field.key: field.label for field in ACTIVITY_FIELDS if field.key in chosen}
-    rows = sheets.printable().filter(activity__in=identities, status=ActivityStatus.REGISTERED)
+    rows = sheets.printable().filter(activity__in=identities, status=FilingStatus.REGISTERED)
     rows = rows.exclude(abolished_on__lte=timezone.localdate())
     if len(identities) > FEW:
         rows = rows.select_related(None).select_related("activity").prefetch_related("department__parent")
     said: dict[int, list[tuple[date, dict[str, str]]]] = defaultdict(list)
     rows = rows.order_by("-valid_from", "-pk")
-    custom = custom_fields.to_index(rows)
+    custom = custom_fields.fields_to_index(rows)
     named |= labels(custom_fields.public_fields(custom))
     for row in rows:
         said[row.activity_id].append((row.valid_from, activities.texts_of(row, named, custom)))

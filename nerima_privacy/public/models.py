@@ -142,7 +142,7 @@ class SiteExport(TrackedModel):
 
     exported_at = models.DateTimeField("作成日時")
     file = models.ForeignKey(StoredFile, models.PROTECT, related_name="+", verbose_name="ファイル")
-    # {URL: the fields of a public.site.catalog.Listed}
+    # {URL: the fields of a public.site.catalog.PageSummary}
     pages = models.JSONField("収録したページ", editable=False)
     uploaded_at = models.DateTimeField("掲載を記録した日時", null=True, blank=True)
 

@@ -17,7 +17,7 @@ from nerima_privacy.public.site.catalog import memo_key
 from registry.activities import sheets
 from registry.activities.models import ActivityVersion
 from registry.file_register.models import PublicEntry
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 
 @dataclass(frozen=True)
@@ -50,7 +50,7 @@ def _lines(setting: Setting, limit: int) -> list[NewsLine]:
         events += opinions.newest(limit)
     if setting.has_assessments:
         events += assessments.newest(setting, limit)
-    events += [*_of_files(setting, limit), *_of_activities(setting, limit)]
+    events += [*_file_events(setting, limit), *_activity_events(setting, limit)]
     grouped: dict[Hashable, list[Event]] = defaultdict(list)
     for event in sorted(events, key=lambda event: event.day, reverse=True):
         key = (event.day, event.label) if event.what in CHANGES else event
@@ -58,7 +58,7 @@ def _lines(setting: Setting, limit: int) -> list[NewsLine]:
     return [NewsLine(group) for group in grouped.values()][:limit]
 
 
-def _of_files(setting: Setting, limit: int) -> list[Event]:
+def _file_events(setting: Setting, limit: int) -> list[Event]:
     known = files.states_so_far(setting)
     changes = known.filter(since__gt=F("entry__published_on"))
     days = changes.order_by("-since").values("since").distinct()[:limit]
@@ -70,10 +70,10 @@ def _of_files(setting: Setting, limit: int) -> list[Event]:
     return files.events(known.filter(wanted).select_related("version", "entry__file"), setting)
 
 
-def _of_activities(setting: Setting, limit: int) -> list[Event]:
+def _activity_events(setting: Setting, limit: int) -> list[Event]:
     if not setting.activity_fields:
         return []
-    so_far = Q(status=ActivityStatus.REGISTERED, valid_from__lte=setting.today)
+    so_far = Q(status=FilingStatus.REGISTERED, valid_from__lte=setting.today)
     known = ActivityVersion.objects.filter(so_far)
     is_change = Exists(known.filter(activity=OuterRef("activity"), valid_from__lt=OuterRef("valid_from")))
     days = known.filter(is_change).order_by("-valid_from").values("valid_from").distinct()[:limit]

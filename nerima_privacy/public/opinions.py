@@ -43,7 +43,7 @@ def title_of(opinion: CouncilLetter) -> str:
     return f"{opinion.title}（{opinion}）"
 
 
-def day_words(answered_on: date, paper_day: date) -> str:
+def format_opinion_date(answered_on: date, paper_day: date) -> str:
     if answered_on == paper_day:
         return format_date(answered_on)
     return f"{format_date(answered_on)}（{format_date(paper_day)} 訂正）"
@@ -77,7 +77,7 @@ def _folded_texts(keys: tuple[int, ...]) -> dict[int, str]:
     return {pk: words.key(title_of(letters[pk]), *texts_of(letters[pk]).values()) for pk in keys}
 
 
-def _to_correction(route: str, key: UUID) -> HttpResponse:
+def _redirect_to_correction(route: str, key: UUID) -> HttpResponse:
     """Redirect from the URL of a replaced opinion that was once public to its published correction.
 
     Raises Http404 if there is none.
@@ -91,14 +91,14 @@ def _to_correction(route: str, key: UUID) -> HttpResponse:
 def page(request: HttpRequest, key: UUID) -> HttpResponse:
     opinion = queries.published().filter(publication__key=key).first()
     if opinion is None:
-        return _to_correction("public_opinion", key)
+        return _redirect_to_correction("public_opinion", key)
     sheet = sheets.get(opinion.sheet_code)
     layout = sheets.layout_for(sheet, opinion, today=opinion.paper_day)
     meetings = queries.items_of(opinion.consultation).values("meeting")
     context = {
         "current": "minutes",
         "opinion": opinion,
-        "day": day_words(opinion.answered_on, opinion.paper_day),
+        "day": format_opinion_date(opinion.answered_on, opinion.paper_day),
         "paper": sheet.context(sheet.values(opinion), layout.as_mapping(), None),
         "minutes": as_published(published_minutes().filter(meeting__in=meetings)),
     }
@@ -114,7 +114,7 @@ def pdf(request: HttpRequest, key: UUID) -> HttpResponseBase:
     """
     opinion = queries.published().filter(publication__key=key).first()
     if opinion is None:
-        return _to_correction("public_opinion_pdf", key)
+        return _redirect_to_correction("public_opinion_pdf", key)
     if opinion.upload is None:
         return inline_pdf(content_of(opinion.file), f"opinion-{key}")
     return stored_download(outgoing_file(opinion.upload), f"opinion-{key}.pdf")

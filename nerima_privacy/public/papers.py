@@ -50,4 +50,4 @@ def printed(page: Page, setting: Setting) -> bytes:
     """The PDF of the entry on `page`, which must still be there. Raises NoLayout."""
     row = REGISTERS[page.register].rows(setting, setting.today).get(**{_TOKENS[page.ref.kind]: page.ref.key})
     html = paper(row, setting).document
-    return pdf_cache.once([html], lambda: pdf.printed(html))
+    return pdf_cache.get_or_render([html], lambda: pdf.render_html(html))

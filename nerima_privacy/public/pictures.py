@@ -9,7 +9,7 @@ from django.urls import reverse
 
 from incidents.duties.responsible_organs import organ_key
 from nerima_core.common import fiscal_year
-from nerima_core.common.chart_tables import COLUMNS, Cell, ChartLine, Picture, exported_label, rows
+from nerima_core.common.chart_tables import COLUMNS, Cell, ChartLine, ChartTable, exported_label, rows
 from nerima_core.common.wareki import format_date
 from nerima_privacy.public.annual import find_report, issued_reports, told
 from nerima_privacy.public.framing import answer_csv, answer_json, for_everybody, show, today
@@ -23,20 +23,20 @@ from nerima_privacy.reports.pictures import total_picture, with_marks
 from nerima_privacy.reports.provenance import MARK_KEYS, detail_mark, marked, printed_mark, section_of
 
 
-def pictures(report: AnnualReport, known: Setting) -> list[Picture]:
+def pictures(report: AnnualReport, known: Setting) -> list[ChartTable]:
     """What the report said when it was issued, and the published registers on the last day of its year."""
     said = told(report)
     return [_stocks(said), *_organs(report, known), *_days(said), *_incidents(said)]
 
 
-def _stocks(said: Mapping[str, Any]) -> Picture:
+def _stocks(said: Mapping[str, Any]) -> ChartTable:
     codes = [code for code in STOCKS if section_of(code) not in said.get("omitted", ())]
     lines = [ChartLine(CARRIED_FIGURES[code], [Cell(said["figures"].get(code))]) for code in codes]
     what = with_marks(f"{said['at_end']}現在", {CARRIED_FIGURES[code]: printed_mark(said, code) for code in codes})
-    return Picture("stocks", "登録と記録", what, ["件数"], lines, adds_up=False)
+    return ChartTable("stocks", "登録と記録", what, ["件数"], lines, adds_up=False)
 
 
-def _organs(report: AnnualReport, known: Setting) -> Iterator[Picture]:
+def _organs(report: AnnualReport, known: Setting) -> Iterator[ChartTable]:
     """公表している帳簿 by 実施機関, as its lists show that day; none where nothing was published then."""
     day = fiscal_year.last_day(report.fiscal_year)
     found = {register: register.organs(register.rows(known, day), known) for register in open_today(known)}
@@ -60,10 +60,10 @@ def _organs(report: AnnualReport, known: Setting) -> Iterator[Picture]:
     ]
     columns = [register.label for register in counted]
     remark = "" if known.keeps_names else "その後に消除または廃止した記載は含みません。"
-    yield Picture("organs", "公表している帳簿", f"{format_date(day)}現在、実施機関ごと", columns, lines, remark)
+    yield ChartTable("organs", "公表している帳簿", f"{format_date(day)}現在、実施機関ごと", columns, lines, remark)
 
 
-def _days(said: Mapping[str, Any]) -> Iterator[Picture]:
+def _days(said: Mapping[str, Any]) -> Iterator[ChartTable]:
     """表3, where the ward has laid down its bands."""
     if not said["tables"]:
         total, mark = said["figures"].get("requests"), printed_mark(said, "requests")
@@ -72,12 +72,12 @@ def _days(said: Mapping[str, Any]) -> Iterator[Picture]:
         lines = [
             ChartLine(line["label"], [Cell(line["cells"][0][0])]) for part in table["parts"] for line in part["lines"]
         ]
-        yield Picture(
+        yield ChartTable(
             "requests", table["heading"], marked("開示等請求", detail_mark(said, "requests")), ["件数"], lines
         )
 
 
-def _incidents(said: Mapping[str, Any]) -> Iterator[Picture]:
+def _incidents(said: Mapping[str, Any]) -> Iterator[ChartTable]:
     """表6 by 種別 and by 原因, in its own words."""
     if said["incidents"] is None:
         total = said.get("carried_over", {}).get("incidents")
@@ -87,7 +87,7 @@ def _incidents(said: Mapping[str, Any]) -> Iterator[Picture]:
         found = Counter(row[key] for row in said["incidents"]["rows"])
         lines = [ChartLine(words, [Cell(number)]) for words, number in found.most_common()]
         remark = "" if lines else "この年度の事故はありません。"
-        yield Picture(key, f"事故の{heading}", said["label"], ["件数"], lines, remark)
+        yield ChartTable(key, f"事故の{heading}", said["label"], ["件数"], lines, remark)
 
 
 @for_everybody
@@ -131,7 +131,7 @@ def report_json(request: HttpRequest, year: int) -> HttpResponse:
                 "right": row.right,
                 "note": row.note,
             }
-            for row in errata.standing(report)
+            for row in errata.in_effect(report)
         ],
         "licence": licence(known),
         "pictures": [

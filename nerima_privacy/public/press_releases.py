@@ -13,7 +13,7 @@ from incidents.statements import sheets
 from incidents.statements.joint_releases import incidents_of
 from incidents.timeline import printed_rows
 from nerima_core.printing.prose.paste_cleanup import clean
-from nerima_core.printing.prose.typesetting import TypesetBlock, pieces
+from nerima_core.printing.prose.typesetting import TypesetBlock, typeset_blocks
 
 
 @dataclass(frozen=True)
@@ -29,7 +29,7 @@ class Section:
 
     @property
     def pieces(self) -> list[TypesetBlock]:
-        return list(pieces(clean(self.text)))
+        return list(typeset_blocks(clean(self.text)))
 
 
 @dataclass(frozen=True)

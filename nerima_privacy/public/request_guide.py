@@ -68,7 +68,7 @@ def steps(day: date) -> dict[str, object]:
 def form_pdf(request: HttpRequest, kind: str) -> HttpResponse:
     """Serve a blank request form as a PDF to fill in by hand. A character that the fonts lack prints as 〓."""
     (fragment,), title = output.checked([_form(request, kind)], allow_missing=True), title_of(kind)
-    content = pdf_cache.once([title, fragment], lambda: pdf.render([fragment], title=title))
+    content = pdf_cache.get_or_render([title, fragment], lambda: pdf.render([fragment], title=title))
     return inline_pdf(content, f"{REQUEST_FORM}-{kind}")
 
 
@@ -84,7 +84,7 @@ def _form(request: HttpRequest, kind: str) -> str:
         raise Http404
     entry = _entry(request, known) if kind in PURPOSES else None
     try:
-        return blank_form(kind, known.today, _filled(kind, entry) if entry else None)
+        return blank_form(kind, known.today, _prefilled_values(kind, entry) if entry else None)
     except NoLayout:
         raise Http404 from None
 
@@ -108,7 +108,7 @@ def _name_of(entry: Entry) -> str:
     return f"{_NAMED_AS[entry.ref.kind]}：{entry.ref.name}{section}"
 
 
-def _filled(kind: str, entry: Entry) -> dict[str, str]:
+def _prefilled_values(kind: str, entry: Entry) -> dict[str, str]:
     """Return the values that prefill a request form about `entry`, with blank lines for the resident's additions."""
     organ = entry.organ and municipality.current().qualified(entry.organ.removesuffix("部局"))
     if kind == RequestKind.DISCLOSURE:

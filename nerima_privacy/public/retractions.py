@@ -9,7 +9,7 @@ from uuid import UUID
 from django.db.models import Exists, OuterRef
 from django.utils import timezone
 
-from nerima_core.history.cancellations import LATE_CALL_OFF, STRIKE_DUPLICATE, CallOff, call_off_in
+from nerima_core.history.cancellations import LATE_CALL_OFF, STRIKE_DUPLICATE, CallOff, find_cancellation
 from nerima_privacy.public.models import PublicPolicy
 from registry.activities import sheets
 from registry.activities.models import ActivityVersion
@@ -48,10 +48,10 @@ def retractions(key: UUID) -> Iterator[Retraction]:
             if after.action not in _ACTIONS:
                 continue
             moment = after.history_date
-            call_off = call_off_in([before, after])
+            call_off = find_cancellation([before, after])
             is_revived = after.valid_from and after.action == LATE_CALL_OFF and not after.abolished_on
             if call_off and not before.moved and _was_public(before.valid_from, moment):
-                yield Retraction(call_off, versions[pk], _as_it_read(before.replaces_id, moment))
+                yield Retraction(call_off, versions[pk], _version_at(before.replaces_id, moment))
             elif is_revived and before.abolished_on not in abolitions and _was_public(before.abolished_on, moment):
                 call_off = CallOff("廃止", before.abolished_on, timezone.localdate(moment), is_duplicate=False)
                 yield Retraction(call_off, versions[pk])
@@ -65,7 +65,7 @@ def _was_public(since: date | None, moment: datetime) -> bool:
     return PublicPolicy.objects.as_of(day).filter(pk__in=entered.values("id")).exists()
 
 
-def _as_it_read(pk: int | None, moment: datetime) -> ActivityVersion | None:
+def _version_at(pk: int | None, moment: datetime) -> ActivityVersion | None:
     """Return the activity version `pk` with the field values that it had at `moment`, or None if `pk` is None.
 
     Otherwise a later correction could make a private change look like a public one.

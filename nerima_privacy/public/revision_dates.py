@@ -21,7 +21,7 @@ def of(incidents: QuerySet[Incident]) -> list[tuple[date, int, str]]:
     updated = {(day, key) for day, key, action in written if action == UPDATED}
     updated -= {(day, key) for day, key, action in written if action == "decide_publication"}
     days = {(day, key, _UPDATE if (day, key) in updated else _CORRECTION) for day, key, _action in written}
-    for day, key, what, version in _of_releases(incidents):
+    for day, key, what, version in _release_revisions(incidents):
         if version:  # a press release and its accompanying page update are one news item
             days.discard((day, key, _UPDATE))
         if not (version and (day, key, _CORRECTION) in days):
@@ -29,7 +29,7 @@ def of(incidents: QuerySet[Incident]) -> list[tuple[date, int, str]]:
     return sorted((row for row in days if row[0]), reverse=True)
 
 
-def _of_releases(incidents: QuerySet[Incident]) -> Iterator[tuple[date, int, str, int | None]]:
+def _release_revisions(incidents: QuerySet[Incident]) -> Iterator[tuple[date, int, str, int | None]]:
     """Yield (day, incident pk, label, account version pk) for each press release that revised a published incident.
 
     A correction counts even after it was taken down. A first release posted on the day of publication does not count.

@@ -96,7 +96,7 @@ def find(text: str, setting: Setting, within: Register | None = None) -> Results
     """
     text = text[:LONGEST]
     vocabulary = SynonymList.current().synonyms if text else {}
-    readings = [(understand(words), official) for words, official in synonyms.readings(text, vocabulary)]
+    readings = [(understand(words), official) for words, official in synonyms.query_variants(text, vocabulary)]
     indexed = _indexed(text, vocabulary, within and [within.found_as])
     hits: list[Hit | Match] = []
     if within is None:
@@ -135,7 +135,7 @@ def shown(page: Sequence[Hit | Match], setting: Setting) -> list[Hit]:
 def _indexed(text: str, vocabulary: synonyms.Synonyms, kinds: list[str] | None) -> dict[str, dict[int, Reading]]:
     """Return by kind what the index finds, the best first, each with the first reading that finds it."""
     indexed: dict[str, dict[int, Reading]] = defaultdict(dict)
-    for words, official in synonyms.readings(text, vocabulary):
+    for words, official in synonyms.query_variants(text, vocabulary):
         room = MOST - sum(map(len, indexed.values()))
         if not room:
             break
@@ -272,7 +272,7 @@ def _opinions(matches: dict[int, Match]) -> Iterator[Hit]:
             name=title,
             url=opinions.url_of(opinion),
             title=marking.marked(title, match.query),
-            where=opinions.day_words(opinion.answered_on, opinion.paper_day),
+            where=opinions.format_opinion_date(opinion.answered_on, opinion.paper_day),
             passages=marking.passages_of(lines, match.query, title),
             kind=opinions.KIND,
             kind_label=opinions.LABEL,

@@ -11,7 +11,7 @@ from django.core.exceptions import ValidationError
 from nerima_core.search.words import understand
 
 MOST_WORDS = 10  # official terms on one line
-MOST_READINGS = 12  # query variants; each costs one more search
+MAX_QUERY_VARIANTS = 12  # query variants; each costs one more search
 _ARROW, _COMMA = re.compile(r"[：:→\t]"), re.compile(r"[、,，､\t]")
 
 Synonyms = Mapping[str, Sequence[str]]  # normalized everyday word -> official terms as entered
@@ -54,13 +54,13 @@ def _fault(word: str, official: Sequence[str]) -> str:
     return ""
 
 
-def readings(text: str, synonyms: Synonyms) -> list[tuple[str, tuple[str, ...]]]:
+def query_variants(text: str, synonyms: Synonyms) -> list[tuple[str, tuple[str, ...]]]:
     """Return the queries to search for: `text` itself, then its variants with synonyms substituted.
 
     Each query is paired with the official terms that were substituted into it.
     """
     choices = [[(phrase, ""), *_replaced(phrase, synonyms)] for phrase in understand(text).phrases]
-    variants = islice(product(*choices), 1, MOST_READINGS)
+    variants = islice(product(*choices), 1, MAX_QUERY_VARIANTS)
     return [(text, ())] + [
         (" ".join(phrase for phrase, _ in parts), tuple(word for _, word in parts if word)) for parts in variants
     ]

@@ -76,7 +76,7 @@ class ReportsToCorrect(TaskSource):
         if not rows:
             return []
         declarations = Declarations()
-        return [row for row in rows if errata.unpublished(corrections(row, declarations), errata.standing(row))]
+        return [row for row in rows if errata.unpublished(corrections(row, declarations), errata.in_effect(row))]
 
     def task(self, row: AnnualReport) -> Task:
         return self.line(row, state=("submitted", "要訂正"), step_url=reverse("publish_errata", args=[row.fiscal_year]))

@@ -40,7 +40,7 @@ def corrections(report: AnnualReport, declarations: Declarations | None = None) 
     if facts.persons.is_complete or not survey_coverage.is_being_corrected(report.fiscal_year):
         return found
     # The sums are unknown until the returned sheet is back, so what was published of them stands.
-    published = [row.difference for row in errata.standing(report) if row.is_computed and row.place in _SURVEY_PLACES]
+    published = [row.difference for row in errata.in_effect(report) if row.is_computed and row.place in _SURVEY_PLACES]
     return published + [difference for difference in found if difference.label not in _SURVEY_PLACES]
 
 

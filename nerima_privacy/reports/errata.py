@@ -11,7 +11,7 @@ from nerima_core.printing import document_info, output, pdf, pdf_cache, pdf_conc
 from nerima_privacy.reports.models import AnnualReport, Erratum
 
 
-def standing(report: AnnualReport) -> list[Erratum]:
+def in_effect(report: AnnualReport) -> list[Erratum]:
     """Return the report's errata that are in effect, oldest first.
 
     An erratum replaces an earlier one about the same place and text, unless it is withdrawn.
@@ -38,12 +38,12 @@ def fragment(report: AnnualReport, errata: Sequence[Erratum]) -> SafeString:
     return render_to_string("reports/_sheet_errata.html", context) if errata else SafeString()
 
 
-def appended(content: bytes, report: AnnualReport, allow_missing: bool) -> bytes:
+def append_to_pdf(content: bytes, report: AnnualReport, allow_missing: bool) -> bytes:
     """Return the report's PDF `content` with its errata sheet (正誤表) appended, or unchanged if it has no errata.
 
     Raises MissingGlyphs unless `allow_missing`.
     """
-    if not (errata := standing(report)):
+    if not (errata := in_effect(report)):
         return content
     (sheet,) = output.checked([fragment(report, errata)], allow_missing=allow_missing)
 
@@ -54,4 +54,4 @@ def appended(content: bytes, report: AnnualReport, allow_missing: bool) -> bytes
         )
 
     with document_info.using(day=max(row.published_on for row in errata)):
-        return pdf_cache.once([sha256(content).hexdigest(), sheet], joined)
+        return pdf_cache.get_or_render([sha256(content).hexdigest(), sheet], joined)

@@ -14,7 +14,7 @@ from disclosures.statistics.tables import Figures
 from incidents.cases import narrowing
 from incidents.models import Incident, YearlyTable
 from nerima_core.common import fiscal_year
-from nerima_core.common.chart_tables import UNKNOWN, Cell, ChartLine, Picture
+from nerima_core.common.chart_tables import UNKNOWN, Cell, ChartLine, ChartTable
 from nerima_core.common.wareki import format_date
 from nerima_core.organization import features
 from nerima_core.organization.models import Department, DepartmentKind
@@ -41,7 +41,7 @@ _REPORTED = {
 }
 
 
-def pictures(year: int, today: date) -> list[Picture]:
+def pictures(year: int, today: date) -> list[ChartTable]:
     """The pictures of a fiscal year as the registers are now; of the year that runs, up to `today`.
 
     The number of statements does not depend on what is registered.
@@ -71,15 +71,15 @@ def with_marks(what: str, marks: Mapping[str, str]) -> str:
     return marked(what, "／".join(f"{mark}：{'、'.join(some)}" for mark, some in labels.items() if some))
 
 
-def total_picture(code: str, heading: str, what: str, number: int | None, mark: str) -> Picture:
+def total_picture(code: str, heading: str, what: str, number: int | None, mark: str) -> ChartTable:
     """The picture of a register whose details are not there: its total alone, or that nobody knows it."""
     if number is None:
-        return Picture(code, heading, what, [], [], f"数は{UNKNOWN}です。")
+        return ChartTable(code, heading, what, [], [], f"数は{UNKNOWN}です。")
     lines = [ChartLine("合計", [Cell(number)])]
-    return Picture(code, heading, marked(what, mark), ["件数"], lines, "内訳はありません。", adds_up=False)
+    return ChartTable(code, heading, marked(what, mark), ["件数"], lines, "内訳はありません。", adds_up=False)
 
 
-def _registers(held: Sequence[Holding | None], provenance: Provenance, year: int, day: date) -> Picture:
+def _registers(held: Sequence[Holding | None], provenance: Provenance, year: int, day: date) -> ChartTable:
     """登録と記録の数, with what the year brought; of that a register that differs from its total says nothing."""
     lines, marks = [], {}
     for register, one in zip(REGISTERS, held, strict=True):
@@ -95,10 +95,10 @@ def _registers(held: Sequence[Holding | None], provenance: Provenance, year: int
         marks[register.label] = provenance.mark(code)
     columns = ["有効件数", *_MOVED.values()]
     what = with_marks(f"{format_date(day)}現在の件数と年度中の増減", marks)
-    return Picture("registers", "登録と記録", what, columns, lines, adds_up=False)
+    return ChartTable("registers", "登録と記録", what, columns, lines, adds_up=False)
 
 
-def _divisions(held: Sequence[Holding | None], provenance: Provenance, day: date) -> Picture:
+def _divisions(held: Sequence[Holding | None], provenance: Provenance, day: date) -> ChartTable:
     """部ごとの数, the largest first."""
     known = [one for one in held if one and features.is_on(one.register.list_page)]
     sizes: Counter[Department] = sum((Counter(one.divisions) for one in known), Counter())
@@ -113,7 +113,7 @@ def _divisions(held: Sequence[Holding | None], provenance: Provenance, day: date
     marks = {
         one.register.short: PROVISIONAL for one in known if not provenance.is_complete(_REPORTED[one.register.code])
     }
-    return Picture(
+    return ChartTable(
         "divisions", "部ごとの登録と記録", with_marks(f"{format_date(day)}現在", marks), columns, lines, remark
     )
 
@@ -135,7 +135,7 @@ def _movement(register: Register, movement: str, year: int, day: date) -> str:
     return reverse(register.list_page, query={"movement": movement, "year": year})
 
 
-def _requests(asked: Figures, provenance: Provenance) -> Picture:
+def _requests(asked: Figures, provenance: Provenance) -> ChartTable:
     """表3 of the 運用状況."""
     year, url, total = asked.year, reverse("request_list"), provenance.number("requests")
     if provenance.differs("requests"):
@@ -146,15 +146,15 @@ def _requests(asked: Figures, provenance: Provenance) -> Picture:
     ]
     remark = "" if lines else _UNKNOWN if total is None else "日数の区分が登録されていません。"
     what = marked("開示等請求", PROVISIONAL if "requests" in provenance.provisional else "")
-    return Picture("requests", headings(year)[2], what, ["件数"], lines, remark)
+    return ChartTable("requests", headings(year)[2], what, ["件数"], lines, remark)
 
 
-def _proposals(year: int) -> Picture:
+def _proposals(year: int) -> ChartTable:
     """案件の提出から決定までの日数."""
     taken = Counter(map(_band, pace.days_to_decision(year)))
     lines = [ChartLine(band, [Cell(taken[band])]) for band in (*_BANDS.values(), _LONGER, _PENDING)] if taken else []
     remark = f"この年度に提出し、諮問する案件{'です' if taken else 'はありません'}。"
-    return Picture("proposals", "提出から決定までの日数", "案件", ["件数"], lines, remark)
+    return ChartTable("proposals", "提出から決定までの日数", "案件", ["件数"], lines, remark)
 
 
 def _band(days: int | None) -> str:
@@ -163,7 +163,7 @@ def _band(days: int | None) -> str:
     return next((words for up_to, words in _BANDS.items() if days <= up_to), _LONGER)
 
 
-def _incidents(kinds: list[ChartLine], causes: list[ChartLine], provenance: Provenance, year: int) -> list[Picture]:
+def _incidents(kinds: list[ChartLine], causes: list[ChartLine], provenance: Provenance, year: int) -> list[ChartTable]:
     """事故 by 種別 and by 原因."""
     label, total = fiscal_year.label(year), provenance.number("incidents")
     if provenance.differs("incidents"):
@@ -171,11 +171,11 @@ def _incidents(kinds: list[ChartLine], causes: list[ChartLine], provenance: Prov
     if total:
         what = marked(label, PROVISIONAL if "incidents" in provenance.provisional else "")
         return [
-            Picture("kind", "事故の種別", what, ["件数"], kinds),
-            Picture("cause", "事故の原因の分類", what, ["件数"], causes),
+            ChartTable("kind", "事故の種別", what, ["件数"], kinds),
+            ChartTable("cause", "事故の原因の分類", what, ["件数"], causes),
         ]
     words = _UNKNOWN if total is None else "この年度の事故はありません。"
-    return [Picture("incidents", "事故", marked(label, provenance.mark("incidents")), [], [], words)]
+    return [ChartTable("incidents", "事故", marked(label, provenance.mark("incidents")), [], [], words)]
 
 
 def _slips_by(field: str, parameter: str, year: int) -> list[ChartLine]:

@@ -22,7 +22,7 @@ def _differing_reports(day: date) -> Iterator[AnnualReport]:
     declarations = Declarations()
     for report in AnnualReport.objects.exclude(issued_on=None):
         differences = corrections(report, declarations)
-        lines = errata.standing(report)
+        lines = errata.in_effect(report)
         if errata.unpublished(differences, lines) or errata.outdated(differences, lines):
             yield report
 

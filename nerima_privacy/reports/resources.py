@@ -21,7 +21,7 @@ from nerima_core.history.bulk import create_all_as, save_all_as
 from nerima_core.history.write_context import Actor
 from nerima_privacy.reports.counts import parse_count
 from nerima_privacy.reports.models import CARRIED_FIGURES, AnnualReport, CarriedOverYear, ReportStatus
-from nerima_privacy.reports.services.carry_over import carried_over_faults
+from nerima_privacy.reports.services.carry_over import carried_over_errors
 
 CODE = "yearly_figures"
 YEAR = "年度"
@@ -138,7 +138,7 @@ class CarriedOverResource(RegisterResource):
             row.clean_fields()
         except ValidationError as error:
             return error.message_dict
-        return carried_over_faults(row, self.today)
+        return carried_over_errors(row, self.today)
 
     def check_together(self) -> None:
         """Add a remark to each new or changed year whose report is already issued, and so will not change."""

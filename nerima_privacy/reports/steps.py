@@ -13,7 +13,7 @@ from incidents.publication.services.yearly_tables import obstacles
 from nerima_core.common import fiscal_year, publication
 from nerima_core.common.municipality import localize
 from nerima_core.common.wareki import format_date
-from nerima_core.dispatches.steps import awaits_request, request_step
+from nerima_core.dispatches.steps import awaits_request, with_approval_request_button
 from nerima_core.organization import features
 from nerima_core.web.steps import Button, Step, StepLink
 from nerima_privacy.reports.carry_over_forms import DeclareRegistersForm, ReportFiguresForm
@@ -67,8 +67,8 @@ class Preparation:
         if self.report.issued_on:
             note = f"{format_date(self.report.issued_on)}に発行。その後の変更は正誤に表示します。"
             return [self._year(), *table, Step(_ISSUE, done=True, note=note)]
-        advisable = [step for step in (self._figures() or self._gaps(), self._registers()) if step]
-        return [self._year(), *advisable, *table, self._sums(), self._issue()]
+        advisable = [step for step in (self._figures() or self._missing_figures_step(), self._registers()) if step]
+        return [self._year(), *advisable, *table, self._cross_check_step(), self._issue()]
 
     def _year(self) -> Step:
         last_day = self.facts.last_day
@@ -116,7 +116,7 @@ class Preparation:
         button = Button(f"{fiscal_year.label(year)}から登録完了", url, post=True, fields=fields)
         return Step(title, optional=True, note=note, links=[StepLink("台帳ごとに設定", url)], button=button)
 
-    def _gaps(self) -> Step | None:
+    def _missing_figures_step(self) -> Step | None:
         persons, notes = self.facts.persons, []
         if unknown := [name for name in unknown_figures(self.facts, self.sheet) if name != "事故"]:
             notes.append(f"登録がない数は「不明」と記載します：{'、'.join(unknown)}。")
@@ -161,8 +161,8 @@ class Preparation:
         )
         note = f"{cases:,}件を本日付けで公表します。" if cases else "該当する事故がないことを、本日付けで公表します。"
         step = Step(_TABLE, note=note, links=links, button=button)
-        if self._awaits_request():
-            return request_step(step, following, "一覧を公表して運用状況の決裁依頼", publish_table=1)
+        if self._can_request_approval():
+            return with_approval_request_button(step, following, "一覧を公表して運用状況の決裁依頼", publish_table=1)
         return step
 
     def _no_table(self) -> Step:
@@ -171,7 +171,7 @@ class Preparation:
         note = "利用開始前の期間は記録がありません。件数を入力しない場合は、「不明」と記載します。"
         return Step(_TABLE, unneeded=True, note=note, links=self._figures_link())
 
-    def _awaits_request(self) -> bool:
+    def _can_request_approval(self) -> bool:
         """Return whether the step can offer a button that requests the report's approval (決裁) directly.
 
         It cannot if a cross-check fails, because the reason for the mismatch is entered on the issue page.
@@ -179,7 +179,7 @@ class Preparation:
         is_fit = self.has_layout and "issue_annual_report" in self.may and not mismatches(self.checks)
         return is_fit and awaits_request(PAPER_KIND, self.report)
 
-    def _sums(self) -> Step:
+    def _cross_check_step(self) -> Step:
         if faults := mismatches(self.checks):
             note = f"{len(faults):,}件が一致しません。修正せずに発行する場合は、発行時に理由を入力します。"
             return Step("検算", note=note, links=[StepLink("検算の結果", "#checks")])
@@ -200,4 +200,4 @@ class Preparation:
             return Step(_ISSUE, note=localize("情報公開課が発行します。"))
         button = Button("内容を確認して発行", reverse("issue_annual_report", args=[self.facts.year]))
         step = Step(_ISSUE, note="発行後は、数値と本文を変更できません。", button=button)
-        return request_step(step, button.url) if self._awaits_request() else step
+        return with_approval_request_button(step, button.url) if self._can_request_approval() else step

@@ -67,7 +67,7 @@ class OutdatedErrata(TaskSource):
 
     def read(self, rows: QuerySet) -> list[Erratum]:
         reports = AnnualReport.objects.filter(ISSUED_REPORTS.doubtful(), pk__in=rows.values("report"))
-        return [row for one in reports for row in errata.outdated(corrections(one), errata.standing(one))[:1]]
+        return [row for one in reports for row in errata.outdated(corrections(one), errata.in_effect(one))[:1]]
 
     def task(self, row: Erratum) -> Task:
         return self.line(row, state=("submitted", "要訂正"))

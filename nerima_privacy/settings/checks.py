@@ -20,7 +20,7 @@ from django.core.checks import Error, run_checks
 from django.core.exceptions import ImproperlyConfigured
 
 from nerima_core.history import signing
-from nerima_core.signin.ldap.directory import setting_faults
+from nerima_core.signin.ldap.directory import setting_errors
 
 NO_SECRET_KEY = "unset"  # noqa: S105  what stands in for a secret that was not given
 SECRET_KEY_LENGTH = 50  # characters, as Django's own generator makes them
@@ -51,7 +51,7 @@ def settings_refusals() -> Iterator[tuple[str, str]]:
             "allowed_hosts",
             "ALLOWED_HOSTS にこのサーバーのホスト名を設定してください（* は使えません）。",
         )
-    yield from (("ldap", fault) for fault in setting_faults())
+    yield from (("ldap", fault) for fault in setting_errors())
     if not settings.DATABASE_IS_CHOSEN:
         yield "database", "DATABASE_URL（PostgreSQL）、または SQLite を置く VAR_DIR を設定してください。"
 
@@ -124,7 +124,7 @@ def _database_refusals(*, will_migrate: bool = False) -> list[str]:
     from nerima_core.common import schema_version
     from nerima_core.history import keys
 
-    return schema_version.refusals(will_migrate=will_migrate) or keys.problems()
+    return schema_version.startup_errors(will_migrate=will_migrate) or keys.problems()
 
 
 @cache  # the server asks before it starts, and again when it loads the application
@@ -206,7 +206,7 @@ def refuse_unsafe_start() -> None:
         if not refusals:
             note_keys()
     else:
-        refusals = schema_version.refusals()
+        refusals = schema_version.startup_errors()
     close_connections()
     _refuse(refusals)
 

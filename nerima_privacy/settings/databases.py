@@ -45,7 +45,7 @@ def postgresql(url: str, *, pool: bool) -> dict:
     from psycopg import ProgrammingError
     from psycopg.conninfo import conninfo_to_dict
 
-    from nerima_core.history.databases.postgresql.hosts import ReadingConnection
+    from nerima_core.history.databases.postgresql.hosts import ReadOnlyFallbackConnection
 
     try:
         options: dict = dict(conninfo_to_dict(url)) if "://" in url else {}
@@ -65,7 +65,7 @@ def postgresql(url: str, *, pool: bool) -> dict:
         options["pool"] = {"min_size": 1, "max_size": 8, "timeout": 5, "reconnect_timeout": 5}
         if "target_session_attrs" in options:
             # No process stays with a standby for longer than a minute after there is a server to write to.
-            options["pool"] |= {"connection_class": ReadingConnection, "max_lifetime": 60}
+            options["pool"] |= {"connection_class": ReadOnlyFallbackConnection, "max_lifetime": 60}
     return {
         "ENGINE": "nerima_core.history.databases.postgresql",
         **place,

@@ -16,7 +16,7 @@ class AssessmentsConfig(AppConfig):
         from oversight.assessments.keeping import PURPOSE
         from oversight.assessments.models import AssessedWork, WorkDepartment
         from oversight.assessments.search import DOCUMENTS
-        from oversight.assessments.services.activities import works_in_the_way
+        from oversight.assessments.services.activities import blocking_works
         from oversight.assessments.shares import SHARE
         from oversight.assessments.uploads import published_uploads
         from registry.activities.count_columns import register_count
@@ -29,4 +29,4 @@ class AssessmentsConfig(AppConfig):
         exposures.register(published_uploads)
         documents.register(DOCUMENTS)
         reassignment.register(WorkDepartment, SHARE)
-        undo_effects.register("undo_activity_registration", works_in_the_way)
+        undo_effects.register("undo_activity_registration", blocking_works)

@@ -8,13 +8,13 @@ from django.db.models import Prefetch, QuerySet
 from nerima_core.common.municipality import localize
 from nerima_core.organization.models import Department
 from oversight.assessments.models import AssessedWork, WorkDepartment
-from registry.activities.consistency.dependent_rows import Leftovers
+from registry.activities.consistency.dependent_rows import LeftoverRowsRule
 from registry.activities.consistency.rules import OFFICE, Inconsistency, register, remedy
 from registry.activities.models import ActivityVersion
 
 
 @register
-class WorksOfAbolished(Leftovers):
+class WorksOfAbolished(LeftoverRowsRule):
     """Consistency rule that finds ongoing assessed works (事務) linked to an abolished activity.
 
     To resolve it, a department links another activity, or the office ends the work.

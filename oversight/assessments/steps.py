@@ -73,12 +73,12 @@ class AssessmentProgress:
     def _round(self, due: Point | None) -> list[Step]:
         standing, level = self.standing, self.standing.threshold.level
         if standing.running:
-            return [_judged(standing.running), *self._running(standing.running)]
+            return [_judgement_step(standing.running), *self._running(standing.running)]
         if due:
             step = self._point(due, title="評価書の修正の開始" if due.kind == PointKind.CORRECT else _JUDGEMENT)
             return [step, *self._coming(due)]
         if standing.newest:
-            return [_judged(standing.newest), *self._past(standing.newest)]
+            return [_judgement_step(standing.newest), *self._past(standing.newest)]
         if level == AssessmentLevel.NONE:
             links = self._link("start_assessment", "任意で評価を実施")
             return [Step("評価の実施", unneeded=True, note=standing.threshold.words, links=links)]
@@ -207,7 +207,7 @@ class AssessmentProgress:
         return [StepLink(label, reverse(action, args=[self.standing.work.pk]))] if action in self.may else []
 
 
-def _judged(row: Assessment) -> Step:
+def _judgement_step(row: Assessment) -> Step:
     day = f"{format_date(row.judged_on)}　" if row.judged_on else ""
     title = "評価書の修正の開始" if row.occasion == Occasion.CORRECTION else _JUDGEMENT
     return Step(title, done=True, note=f"{day}{row.kind_words}")

@@ -78,7 +78,7 @@ class Assessments(TaskSource):
         if "bring_matter" in may and (papers_due_on := _papers_due_on(row, step)):
             day = min(day or papers_due_on, papers_due_on)
             words.append(f"会議の資料の期限 {format_date(papers_due_on, 'short')}")
-        task = self.line(row.work, state=("accepted", str(point.kind.label)), day=day, since=_since(row))
+        task = self.line(row.work, state=("accepted", str(point.kind.label)), day=day, since=_outstanding_since(row))
         # these deadlines are set by the rules (規則)
         is_near = task.countdown is not None and task.countdown.days <= WEEK
         task = replace(task, case=case_key_of(row.work), concerns_head=is_near)
@@ -124,7 +124,7 @@ def _papers_due_on(row: Standing, step: Step | None) -> date | None:
     return row.running.review_papers_due_on
 
 
-def _since(standing: Standing) -> date | None:
+def _outstanding_since(standing: Standing) -> date | None:
     """Return the date since which the work's most urgent duty has been outstanding, or None.
 
     A running assessment's step counts from the previous step, and a first assessment from the work's registration.
@@ -157,13 +157,13 @@ class PublicRoundsToCorrect(TaskSource):
         sheets = Prefetch(
             "sheets", AssessmentSheet.objects.annotate(is_in_review=in_review, clearance=clearance_of("file__"))
         )
-        return [row for row in rows.select_related("work").prefetch_related(sheets) if _outdated(row)]
+        return [row for row in rows.select_related("work").prefetch_related(sheets) if _why_outdated(row)]
 
     def task(self, row: Assessment) -> Task:
-        return Task(str(row), reverse("show_assessment", args=[row.work_id, row.pk]), _outdated(row))
+        return Task(str(row), reverse("show_assessment", args=[row.work_id, row.pk]), _why_outdated(row))
 
 
-def _outdated(row: Assessment) -> str:
+def _why_outdated(row: Assessment) -> str:
     """Return a message that says why the assessment's public page is out of date, or "" if it is current."""
     shown = row.shown or {}
     if any(sheet.is_removed and sheet.pk in shown["sheets"] for sheet in row.sheets.all()):

@@ -25,8 +25,8 @@ class AuditsConfig(AppConfig):
         from oversight.audits.services import trail_checks
         from oversight.audits.shares import register_shares
         from oversight.audits.sheets import AUDIT_PAPER_SHEET
-        from oversight.audits.trail.backlog import keep_grouping, keep_up
-        from oversight.audits.trail.erasures import forget
+        from oversight.audits.trail.backlog import group_one_batch, index_one_batch
+        from oversight.audits.trail.erasures import blank_erased_texts
         from oversight.audits.trail.indexing import complete
         from oversight.audits.upgrading import after_migrate
         from registry.disposal import kinds as disposal_kinds
@@ -35,9 +35,9 @@ class AuditsConfig(AppConfig):
         register_part(load_audits)
         housekeeping.register(lambda now: complete(), "変更履歴の索引の更新")
         hourly.register(lambda now: complete(), "変更履歴の索引の更新")
-        ticker.register(keep_up)
-        ticker.register(keep_grouping)
-        rows_written.connect(forget, sender=Erasure)
+        ticker.register(index_one_batch)
+        ticker.register(group_one_batch)
+        rows_written.connect(blank_erased_texts, sender=Erasure)
         register_purposes()
         documents.register(AUDIT_DOCUMENTS)
         documents.register(TRAINING_DOCUMENTS)

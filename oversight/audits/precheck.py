@@ -30,7 +30,7 @@ from registry.activities.consistency.rules import Inconsistency
 from registry.file_register import duties
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.publication import Outcome
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 from registry.records.contracts.inspections import overdue_inspections
 from registry.records.models import (
     LinkageVersion,
@@ -140,7 +140,7 @@ def _owned(rows: QuerySet, departments: Iterable[int]) -> QuerySet:
 
 def _files(about: About) -> Iterator[Fault]:
     law, held = regime.files_on(about.day), PersonalFileVersion.objects.as_of(about.day)
-    held = held.filter(department__in=about.departments, status=ActivityStatus.REGISTERED).select_related("department")
+    held = held.filter(department__in=about.departments, status=FilingStatus.REGISTERED).select_related("department")
     unlisted = duties.with_facts(held, about.day).filter(duties.open_duty(about.day), entry_register__isnull=True)
     for row in unlisted if law else ():
         if duties.judged(row, day=about.day)[0].outcome is Outcome.REQUIRED:

@@ -12,7 +12,7 @@ from nerima_core.history.write_context import SYSTEM
 from nerima_core.search import writing
 from oversight.audits.models import Audit, AuditStatus
 from oversight.audits.search import AUDIT
-from oversight.audits.services.items import name_registers, replace_sample_items
+from oversight.audits.services.items import fill_item_registers, replace_sample_items
 
 logger = logging.getLogger("audits.upgrading")
 
@@ -25,6 +25,6 @@ def after_migrate(using: str, **kwargs: Any) -> None:
     writing.renew_stored(AUDIT, Audit.objects.exclude(status=AuditStatus.SETTLED).values("pk"))
     try:
         replace_sample_items(actor=SYSTEM, on=timezone.localdate())
-        name_registers(actor=SYSTEM)
+        fill_item_registers(actor=SYSTEM)
     except WrongKeys:  # a restore rehearsal runs without the municipality's keys
         logger.warning("鍵が合わないため、見本の監査項目は更新していません。鍵を設定して migrate を実行してください。")

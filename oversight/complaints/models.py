@@ -66,14 +66,14 @@ class ComplaintStatus(models.TextChoices):
 _LOOKS = {"open": "waiting", "answered": "decided", "cancelled": "withdrawn", "erased": "ended"}
 
 
-STANDING = (ComplaintStatus.OPEN, ComplaintStatus.ANSWERED)
+ACTIVE_STATUSES = (ComplaintStatus.OPEN, ComplaintStatus.ANSWERED)
 # Matches a complaint that may indicate a leak, and is neither reported as an incident nor dismissed.
 OPEN_LEAK = Q(
     Q(incident=None) | Q(incident__status=IncidentStatus.CANCELLED),
     topic=Topic.SECURITY,
     is_no_leak=False,
     is_closed_early=False,
-    status__in=STANDING,
+    status__in=ACTIVE_STATUSES,
 )
 
 
@@ -138,7 +138,7 @@ class Complaint(CountedSaves, HoldsSealed, TrackedModel, HasPage):
         return ShownState(_LOOKS[self.status], self.get_status_display())
 
     @property
-    def standing_incident(self) -> Incident | None:
+    def active_incident(self) -> Incident | None:
         """The incident linked to the complaint, or None if there is none or it was cancelled."""
         return self.incident if self.incident and self.incident.status != IncidentStatus.CANCELLED else None
 
@@ -154,7 +154,7 @@ class ReferralQuerySet(SoftDeleteQuerySet):
 
         They are included even if the office has already answered the complainant.
         """
-        return self.standing().filter(answered_on=None, complaint__status__in=STANDING)
+        return self.standing().filter(answered_on=None, complaint__status__in=ACTIVE_STATUSES)
 
 
 class ComplaintReferral(DepartmentScoped, HoldsSealed, TrackedModel, HasPage):

@@ -11,7 +11,7 @@ from disclosures.requesters.services.names import names_somebody
 from oversight.complaints.models import PERSON, Complaint
 
 
-def refuse_name(complaint: Complaint, field: str, text: str) -> None:
+def require_no_complainant_details(complaint: Complaint, field: str, text: str) -> None:
     """Raise ValidationError for `field` if `text` contains the complainant's name, address or phone number.
 
     Former values count too.
@@ -19,7 +19,7 @@ def refuse_name(complaint: Complaint, field: str, text: str) -> None:
     words: set[str] = set()
     for tokens in complaint.history.order_by().values_list(*PERSON).distinct():
         person = {name: complaint.key.decrypt(token) for name, token in zip(PERSON, tokens, strict=True) if token}
-        words.update(name_patterns.patterns(person, name_patterns.Parts.WORDS))
+        words.update(name_patterns.patterns(person, name_patterns.NameMatchLevel.WORDS))
     if words and names_somebody(re.compile("|".join(sorted(words))), text):
         raise ValidationError(
             {

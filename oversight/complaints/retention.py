@@ -13,7 +13,7 @@ from django.utils import timezone
 
 from nerima_core.history.write_context import Actor
 from oversight.complaints.models import PERSON, Complaint, ComplaintStatus
-from oversight.complaints.names import refuse_name
+from oversight.complaints.names import require_no_complainant_details
 from registry.disposal import kinds
 from registry.disposal.models import DisposalItem, ItemStatus
 
@@ -49,4 +49,4 @@ def _check_extension(instance: DisposalItem, **kwargs: Any) -> None:
     """
     if instance.kind == CODE and instance.status == ItemStatus.EXTENDED:
         for row in Complaint.objects.exclude(status=ComplaintStatus.ERASED).filter(pk=instance.document):
-            refuse_name(row, "reason", instance.reason)
+            require_no_complainant_details(row, "reason", instance.reason)

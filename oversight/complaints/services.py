@@ -33,7 +33,7 @@ from oversight.complaints.models import (
     ComplaintStatus,
     Result,
 )
-from oversight.complaints.names import refuse_name
+from oversight.complaints.names import require_no_complainant_details
 from registry.records.surveys.services.campaigns import tell_department
 
 FACTS = ("received_on", "channel", "topic", "department")
@@ -86,12 +86,12 @@ def look_at_complainant(complaint: Complaint, *, purpose: str, actor: Actor) -> 
     row = lock_and_authorize(complaint, actor, "look_at_complainant", ["key"])
     if not purpose.strip():
         raise ValidationError({"purpose": "目的を入力してください。"})
-    refuse_name(row, "purpose", purpose)
+    require_no_complainant_details(row, "purpose", purpose)
     _log(row, purpose, actor, "look_at_complainant")
     return {name: row.opened(name) for name in PERSON}
 
 
-def note_reading(complaint: Complaint, *, actor: Actor) -> None:
+def log_reading(complaint: Complaint, *, actor: Actor) -> None:
     """Log that `actor` has viewed the complaint's texts, at most once per day."""
     today = complaint.looks.filter(user=actor.pk, purpose="", looked_at__date=timezone.localdate())
     if not today.exists():
@@ -181,7 +181,7 @@ def reopen_complaint(complaint: Complaint, *, reason: str, on: date, actor: Acto
 
 
 @transaction.atomic
-def keep_early_closings(*, actor: Actor) -> None:
+def mark_early_closings(*, actor: Actor) -> None:
     """Set `is_closed_early` on the complaints that were answered in release 0.4.0 or earlier.
 
     They are recognized by their signed history rows, which lack the columns added later.
@@ -210,7 +210,7 @@ def refer_complaint(
         raise ValidationError({"department": "この課には照会中です。変更する場合は、先に取り消してください。"})
     if due_on < on:
         raise ValidationError({"due_on": "回答期限は、本日以降の日にしてください。"})
-    refuse_name(row, "text", text)
+    require_no_complainant_details(row, "text", text)
     referral = ComplaintReferral(complaint=row, department=department, due_on=due_on)
     referral.seal(text=text)
     return referral.store_as(actor, action="refer_complaint")
@@ -248,11 +248,11 @@ def report_complaint_incident(complaint: Complaint, *, on: date, actor: Actor, *
     An incident's texts are not encrypted, so a text that identifies the complainant raises ValidationError.
     """
     row = lock_and_authorize(complaint, actor, "report_complaint_incident", ["key"])
-    if row.standing_incident:
+    if row.active_incident:
         raise DomainError("この苦情は、事故として報告済みです。苦情のページから開いてください。")
     for name, text in report["values"].items():
         if text and isinstance(text, str):
-            refuse_name(row, name, text)
+            require_no_complainant_details(row, name, text)
     incident = report_incident(on=on, actor=actor, **report)
     row.store_as(actor, action="report_complaint_incident", incident=incident, is_no_leak=False)
     return incident

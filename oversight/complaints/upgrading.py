@@ -7,7 +7,7 @@ from django.db import DEFAULT_DB_ALIAS
 from nerima_core.common import schema_version
 from nerima_core.history.keys import WrongKeys
 from nerima_core.history.write_context import SYSTEM
-from oversight.complaints.services import keep_early_closings
+from oversight.complaints.services import mark_early_closings
 
 logger = logging.getLogger("complaints.upgrading")
 
@@ -17,6 +17,6 @@ def after_migrate(using: str, **kwargs: object) -> None:
     if using != DEFAULT_DB_ALIAS or not schema_version.is_migrated():
         return
     try:
-        keep_early_closings(actor=SYSTEM)
+        mark_early_closings(actor=SYSTEM)
     except WrongKeys:  # a restore can be rehearsed without the municipality's keys
         logger.warning("鍵が合わないため、対応済みの苦情は更新していません。鍵を設定して migrate を実行してください。")

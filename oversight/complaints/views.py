@@ -24,7 +24,7 @@ from nerima_core.web.forms import ReasonForm
 from nerima_core.web.lists import ListView
 from nerima_core.web.service_views import ServiceFormView
 from oversight.complaints import forms, services
-from oversight.complaints.models import STANDING, Complaint, ComplaintReferral, ComplaintStatus, Result
+from oversight.complaints.models import ACTIVE_STATUSES, Complaint, ComplaintReferral, ComplaintStatus, Result
 
 _COMPLAINTS = Complaint.objects.select_related("key", "department__parent")
 _REFERRALS = ComplaintReferral.objects.select_related("complaint__key", "department__parent")
@@ -71,7 +71,7 @@ def view_complaint(request: HttpRequest, pk: int) -> HttpResponse:
     """
     user: Any = request.user
     row: Any = rules.find(_COMPLAINTS, user, "view_complaint", pk=pk)
-    incident, is_open_leak = row.standing_incident, row.has_open_leak
+    incident, is_open_leak = row.active_incident, row.has_open_leak
     fitting = {
         "report_complaint_incident": incident is None,
         "dismiss_complaint_leak": is_open_leak,
@@ -89,7 +89,7 @@ def view_complaint(request: HttpRequest, pk: int) -> HttpResponse:
             referrals = row.referrals.standing().select_related("department__parent")
             context["referrals"] = [(one, one.opened("answer")) for one in referrals]
             context["opens_referrals"] = rules.may_on_all(user, "view_complaintreferral")
-            services.note_reading(row, actor=user)
+            services.log_reading(row, actor=user)
         context["looks"] = [(one, opened(one, "purpose", reads=True)) for one in row.looks.select_related("user")]
     except WardKeyMissing as missing:
         context |= {"may": set(), "fault": str(missing)}
@@ -103,7 +103,7 @@ class ComplaintFormView(ConfidentialMixin, ServiceFormView):
 
     def get_initial(self) -> dict[str, Any]:
         if self.shows_texts:
-            services.note_reading(self.object, actor=self.user)
+            services.log_reading(self.object, actor=self.user)
         return super().get_initial()
 
 
@@ -285,7 +285,7 @@ def _texts_of(referral: ComplaintReferral) -> dict[str, str]:
     Returns {} if the referral or the complaint was cancelled, or the complaint erased. A cancelled referral may have
     gone to the wrong department.
     """
-    if referral.is_removed or referral.complaint.status not in STANDING:
+    if referral.is_removed or referral.complaint.status not in ACTIVE_STATUSES:
         return {}
     try:
         return {name: referral.opened(name) for name in ("text", "answer")}

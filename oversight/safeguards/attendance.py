@@ -28,7 +28,7 @@ from nerima_core.history.write_context import SYSTEM, Actor
 from oversight.safeguards.imports import PERSON, day_in
 from oversight.safeguards.models import Course
 from oversight.safeguards.models.roster import number_key
-from oversight.safeguards.services.attendance import Sheet
+from oversight.safeguards.services.attendance import AttendanceBatch
 
 CODE, ACTION = "attendance", "import_attendance"
 COURSE, TITLE, RESULT, DAY = "登録先の研修", "研修名", "受講状況", "受講した日"
@@ -140,7 +140,7 @@ class AttendanceResource(RegisterResource):
 
     def open_book(self, dataset: Dataset) -> None:
         """Note whether the list has dates and which course titles it names. Rosters are loaded later, on first use."""
-        self.sheets: dict[Course, Sheet] = {}
+        self.sheets: dict[Course, AttendanceBatch] = {}
         self.has_days = any(record.file_text(DAY) for record in self.records)
         self.titles = {name_key(text) for text in dataset[TITLE] if text} if TITLE in dataset.headers else set()
 
@@ -167,11 +167,11 @@ class AttendanceResource(RegisterResource):
             draft.remarks.append(Remark("職員番号", words, is_guess="名簿" in why))
             draft.standing, draft.state = why, dict(draft.values)
 
-    def _sheet(self, draft: Draft) -> Sheet:
+    def _sheet(self, draft: Draft) -> AttendanceBatch:
         if not (course := draft.values["course"]):
             raise DomainError("研修を選択してください。")
         if course not in self.sheets:
-            self.sheets[course] = Sheet(course, self.token, SYSTEM, ACTION, self.today, locking=self.locking)
+            self.sheets[course] = AttendanceBatch(course, self.token, SYSTEM, ACTION, self.today, locking=self.locking)
         return self.sheets[course]
 
     def _why_not(self, draft: Draft) -> str:
@@ -182,10 +182,10 @@ class AttendanceResource(RegisterResource):
         if not (people and values["staff"]):
             return f"「{values['staff'][:20] or '空欄'}」は名簿にない"
         if "result" not in values:
-            values["result"] = self._guess(draft, is_entered=people[0].number in sheet.entered)
+            values["result"] = self._infer_result(draft, is_entered=people[0].number in sheet.entered)
         return "未受講の" if values["result"] == ABSENT else "登録済みの" * (people[0].number in sheet.entered)
 
-    def _guess(self, draft: Draft, *, is_entered: bool) -> str:
+    def _infer_result(self, draft: Draft, *, is_entered: bool) -> str:
         """Infer ATTENDED or ABSENT from the dates of a row that has no result column.
 
         Only a completion date (修了日) counts as proof, and only if no unmapped column could contradict it. Otherwise

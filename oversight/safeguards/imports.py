@@ -13,7 +13,7 @@ from nerima_core.common.plausibility.outliers import is_page_mark, is_total
 from nerima_core.common.tables.datatypes import TableError
 from nerima_core.common.tables.reader import read_as_seen
 from nerima_core.common.tables.sheets import Sheet, SheetRow
-from nerima_core.common.text import control_fault, name_key
+from nerima_core.common.text import control_character_error, name_key
 from nerima_core.common.values import without_note
 from nerima_core.common.values.dates import Around, read_date
 from nerima_core.common.wareki import Precision
@@ -49,16 +49,16 @@ class RosterLine(NamedTuple):
 
 
 @dataclass
-class Lines:
+class RosterTable:
     """The rows read from a roster file, with notes about what was skipped."""
 
     rows: list[RosterLine] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
 
 
-def read_lines(filename: str, content: bytes, headings: Headings) -> Lines:
+def read_lines(filename: str, content: bytes, headings: Headings) -> RosterTable:
     """Read the rows of every visible worksheet that has a staff number column. Raises TableError."""
-    book, found = read_as_seen(filename, content), Lines()
+    book, found = read_as_seen(filename, content), RosterTable()
     sheets = [sheet for sheet in book.sheets if not sheet.is_hidden and sheet.rows]
     for sheet in sheets:
         _read_sheet(sheet, headings, f"「{sheet.name}」の" if len(sheets) > 1 else "", found)
@@ -68,7 +68,7 @@ def read_lines(filename: str, content: bytes, headings: Headings) -> Lines:
     return found
 
 
-def _read_sheet(sheet: Sheet, headings: Headings, prefix: str, found: Lines) -> None:
+def _read_sheet(sheet: Sheet, headings: Headings, prefix: str, found: RosterTable) -> None:
     header = next((row for row in sheet.rows[:_HEADER_WITHIN] if "number" in _columns(row, headings)), None)
     if header is None:
         found.notes.append(f"シート「{sheet.name}」は、職員番号の列がないため読み取っていません。")
@@ -104,7 +104,7 @@ def _columns(row: SheetRow, headings: Headings) -> dict[str, int]:
     return {name: found[0] for name, found in places.items() if found}
 
 
-def each[T](lines: Iterable[RosterLine], read: Callable[[Mapping[str, str]], T]) -> list[T]:
+def parse_rows[T](lines: Iterable[RosterLine], read: Callable[[Mapping[str, str]], T]) -> list[T]:
     """Call `read` on each row's cells and return the results.
 
     Raises one ValidationError that names the rejected rows.
@@ -112,7 +112,7 @@ def each[T](lines: Iterable[RosterLine], read: Callable[[Mapping[str, str]], T])
     values, faults = [], []
     for line in lines:
         try:
-            if fault := control_fault("".join(line.cells.values())):
+            if fault := control_character_error("".join(line.cells.values())):
                 raise ValueError(fault)
             values.append(read(line.cells))
         except (ValueError, ValidationError) as refusal:

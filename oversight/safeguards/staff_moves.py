@@ -114,7 +114,7 @@ class RosterFollower:
         return [
             f"{row}：{format_date(on)}に{f'{row.department.name}の' if row.department else ''}指定を解除します。"
             + (f"{'、'.join(one.name for one in targets)}の名簿に加えます。" if targets else "")
-            for row, targets in _leaving(moves, on)
+            for row, targets in _ending_designations(moves, on)
         ]
 
     def save(self, moves: Sequence[Move], on: date, write: WriteContext) -> Any:
@@ -122,7 +122,7 @@ class RosterFollower:
 
         Returns the data that `cancel` needs: each ended row's former end date, and the ids of the new rows.
         """
-        leaving = list(_leaving(moves, on))
+        leaving = list(_ending_designations(moves, on))
         ends = {row.pk: row.valid_to and row.valid_to.isoformat() for row, _ in leaving}
         begun = [_continued(row, one, on) for row, targets in leaving for one in targets]
         bulk.save_all_as([_ended(row, on) for row, _ in leaving], write.actor, action=write.action, reason=write.reason)
@@ -142,7 +142,7 @@ class RosterFollower:
         bulk.save_all_as(rows, write.actor, action=write.action, reason=write.reason)
 
 
-def _leaving(moves: Sequence[Move], on: date) -> Iterator[tuple[Designation, list[Department]]]:
+def _ending_designations(moves: Sequence[Move], on: date) -> Iterator[tuple[Designation, list[Department]]]:
     """Yield each designation that the moves end, with the departments in which it continues."""
     by_number = {number_key(move.number): move for move in moves}
     ties = list(Succession.objects.filter(on__lte=on).values_list("before_id", "after_id"))

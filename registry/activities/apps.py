@@ -66,7 +66,7 @@ class RegistryConfig(AppConfig):
         undo_effects.register(ACTIVITIES.undo_registration, transfers_in_the_way)
         housekeeping.register(lambda now: complete_due_transfers(timezone.localdate(now)), "業務の移管の実施")
         housekeeping.register(lambda now: follow_splits(timezone.localdate(now)), "課の分割の反映")
-        auth.ANNOTATIONS["next_split_on"] = Subquery(OrganizationChange.objects.waiting_splits().values("on")[:1])
+        auth.ANNOTATIONS["next_split_on"] = Subquery(OrganizationChange.objects.unprocessed_splits().values("on")[:1])
         auth.ANNOTATIONS["next_transfer_on"] = Subquery(ActivityTransfer.objects.due(date.max).values("on")[:1])
         auth.ANNOTATIONS["next_update_on"] = Subquery(EntryUpdate.objects.due(date.max).values("on")[:1])
         housekeeping.register(finish_without_job, "変更の一括反映")

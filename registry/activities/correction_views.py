@@ -43,7 +43,7 @@ class CorrectActivityView(views.CorrectView, VersionFormView):
         return self.call_service(values=given, lock=given["lock"], reason=given["reason"])
 
     def compare(self, form: BaseForm, conflict: StaleEdit) -> list[Difference]:
-        conflicts.refuse(form, conflict)
+        conflicts.add_stale_edit_error(form, conflict)
         current = cast(ActivityVersion, conflict.current)
         return conflicts.conflicts(form, current, EDITABLE, field_display.shown) + custom_conflicts(form, current)
 

@@ -65,10 +65,10 @@ class Activities(CustomFieldRegister):
         return last.abolished_on, last.abolition_reason
 
     def concerned(self, last: Any, on: date) -> list[Department]:
-        return dependent_rows.concerned(last, on)
+        return dependent_rows.affected_departments(last, on)
 
     def dependent_rows(self, last: ActivityVersion, on: date) -> list[Model]:
-        return [row for _, row in dependent_rows.hung_on(last.activity_id, on)]
+        return [row for _, row in dependent_rows.dependents_before_abolition(last.activity_id, on)]
 
     def set_abolition(self, last: Any, on: date | None, reason: str, write: WriteContext) -> None:
         validate_and_save(last, write, valid_to=on, abolished_on=on, abolition_reason=reason)
@@ -112,7 +112,7 @@ class Activities(CustomFieldRegister):
         if on < plan.day and not (version.replaces_id or plan.is_end):
             then = version.history.filter(valid_from__lte=on).order_by("history_id").last() or version
         for move in passed:
-            corrections.drop_move(move, write)
+            corrections.withdraw_moved_version(move, write)
         version.refresh_from_db()
         version.responsible = retitled(version.responsible, version.department, then.department)
         version.department = then.department
@@ -152,17 +152,19 @@ class Activities(CustomFieldRegister):
         while last.moved and on <= last.valid_from:
             if completed.filter(on=last.valid_from).exists():
                 raise ValidationError({"on": "実施済みの移管の日より後の日にするか、先に移管を取り消してください。"})
-            corrections.drop_move(last, write)
+            corrections.withdraw_moved_version(last, write)
             last = self.last(last)
         return last
 
-    def hand_back(self, change: Any, write: WriteContext) -> None:
+    def reassign_reopened_change(self, change: Any, write: WriteContext) -> None:
         """Give a reopened change back to the department that submitted it, or to the activity's current one if it has
         moved.
         """
         rows = change.history.filter(status=change.status).exclude(action__in=[write.action, CARRY])
         before = rows.order_by("-history_id").first() or change
-        lasting = list(departments.lasting(change.activity_id, timezone.localdate())) or [self.last(change)]
+        lasting = list(departments.current_and_future_versions(change.activity_id, timezone.localdate())) or [
+            self.last(change)
+        ]
         owner = before if before.department_id in {one.department_id for one in lasting} else lasting[0]
         if owner.department_id != change.department_id:
             change.refresh_from_db()

@@ -11,12 +11,12 @@ from nerima_core.organization.models import Department
 from nerima_core.organization.models.departments import successors_on
 from registry.activities.models import ActivityTransfer, ActivityVersion
 from registry.activities.moving import move_activity
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 
-def lasting(activity: int, day: date) -> QuerySet[ActivityVersion]:
+def current_and_future_versions(activity: int, day: date) -> QuerySet[ActivityVersion]:
     """Return the activity's registered versions that are in force on `day` or later, oldest first."""
-    rows = ActivityVersion.objects.filter(activity=activity, status=ActivityStatus.REGISTERED)
+    rows = ActivityVersion.objects.filter(activity=activity, status=FilingStatus.REGISTERED)
     return rows.filter(Q(valid_to=None) | Q(valid_to__gt=day)).order_by("valid_from")
 
 
@@ -24,7 +24,10 @@ def outlasts_department(activity: int, since: date) -> bool:
     """Return whether a version of the activity, in force on `since` or later, lasts beyond the end of
     its department.
     """
-    return any((one.department.valid_to or date.max) < (one.valid_to or date.max) for one in lasting(activity, since))
+    return any(
+        (one.department.valid_to or date.max) < (one.valid_to or date.max)
+        for one in current_and_future_versions(activity, since)
+    )
 
 
 def realign(activity: int, since: date, write: WriteContext, heir: Department | None = None) -> None:
@@ -34,7 +37,7 @@ def realign(activity: int, since: date, write: WriteContext, heir: Department | 
     `heir` later took over.
     """
     transfers = list(ActivityTransfer.objects.standing().filter(activity=activity, on__gte=since))
-    for first in list(lasting(activity, since)):
+    for first in list(current_and_future_versions(activity, since)):
         version: Any = first
         while move := _next_move(version, transfers, since, heir):
             on, department, responsible = move

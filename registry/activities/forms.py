@@ -23,8 +23,8 @@ from registry.activities.purpose_notices.forms import NoticeFields
 from registry.activities.services import EDITABLE, REQUIRED_TO_SUBMIT
 from registry.filing.checkbox_explanations import Explanation, clean_explanations
 from registry.filing.procedure import transitions
-from registry.filing.procedure.forms import AbolitionForm, DatedForm, add_start, answer_field, day_field
-from registry.filing.states import ActivityStatus
+from registry.filing.procedure.forms import AbolitionForm, DatedForm, add_change_date_field, answer_field, day_field
+from registry.filing.states import FilingStatus
 from registry.filing.timeline import lasting, timeline_of
 
 NUMBER = {"class": "num-in"}
@@ -111,7 +111,7 @@ class EditActivityForm(ActivityForm):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields["lock"].initial = self.instance.lock
-        add_start(self, self.instance)
+        add_change_date_field(self, self.instance)
 
 
 class CreateActivityForm(ActivityForm):
@@ -168,7 +168,7 @@ class FilingRegistrationForm(DatedForm):
 
     def __init__(self, *args: Any, version: Any, parts: Any = None, **kwargs: Any) -> None:
         self.parts = parts or transitions.parts_of(version)
-        if version.status == ActivityStatus.SUBMITTED and self.parts[0].status != version.status:
+        if version.status == FilingStatus.SUBMITTED and self.parts[0].status != version.status:
             self.parts = [version]
         lead, today = self.parts[0], timezone.localdate()
         super().__init__(*args, version=lead, **kwargs)
@@ -180,7 +180,7 @@ class FilingRegistrationForm(DatedForm):
             self.initial["on"] = wanted
             self.fields["on"].help_text = "所管課が入力した日を表示しています。別の日にもできます。"
         self.fields["on"].help_text = f"{self.fields['on'].help_text}{_later_starts(*self.parts)}"
-        if records := transitions.ending_with(lead):
+        if records := transitions.records_ending_with(lead):
             routes = timeline_of(records[0]).routes_of_ends(records)
             self.fields["route"].choices, self.initial["route"] = list(routes.items()), next(iter(routes))
         if not records or len(routes) < 2:

@@ -13,7 +13,7 @@ from nerima_core.organization.models.departments import with_predecessors
 from registry.activities import impact, impact_paper
 from registry.activities.impact import Subject, name_on, register_subject
 from registry.activities.models import Activity, ActivityVersion
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 
 def register_subjects() -> None:
@@ -67,7 +67,7 @@ def of_departments(departments: list[Department], day: date, url: str = "") -> S
 
 def _held_by(departments: set[int], day: date) -> QuerySet:
     """The businesses of `departments` on `day`, as a subquery of keys."""
-    versions = ActivityVersion.objects.as_of(day).filter(status=ActivityStatus.REGISTERED, department__in=departments)
+    versions = ActivityVersion.objects.as_of(day).filter(status=FilingStatus.REGISTERED, department__in=departments)
     return versions.order_by().values("activity")
 
 

@@ -30,7 +30,7 @@ def kinds_in(items: str) -> list[ItemKind]:
     return [kind for kind, words in _WORDS.items() if re.search(words, text)]
 
 
-def proposal_note(items: str, ticked: Collection[str]) -> str:
+def suggestion_note(items: str, ticked: Collection[str]) -> str:
     """Return a sentence that suggests the item kinds found in `items` but not ticked; "" if there are none."""
     names = [kind.short for kind in kinds_in(items) if kind not in ticked]
     if not names:

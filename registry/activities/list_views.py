@@ -23,7 +23,7 @@ from nerima_core.organization.models import Department
 from nerima_core.web.columns import ASCENDING, Column, ColumnKind, field_columns
 from nerima_core.web.filters import OWN, ChipFilter, LinkFilter, SearchFilter, count_each
 from nerima_core.web.routes import link_to
-from nerima_core.web.version_columns import found_by_old, state_chips, state_text
+from nerima_core.web.version_columns import old_text_match_html, state_chips, state_text
 from registry.activities import statistics
 from registry.activities.count_columns import GROUP, count_columns
 from registry.activities.custom_fields.lists import with_custom_columns
@@ -146,7 +146,7 @@ class ActivityListView(RegisterListView):
             ),
             Column(
                 "業務の名称", "name", link=link_to("view_activity", "activity_id"), is_main=True,
-                below=lambda row: found_by_old(self.old_texts.get(row.pk)),
+                below=lambda row: old_text_match_html(self.old_texts.get(row.pk)),
             ),
             Column(
                 "所管課", "department.name", tooltip="department.full_name", expression=_OWNER, kind=ColumnKind.CHOICE
@@ -173,7 +173,7 @@ class ActivityListView(RegisterListView):
         return (movement if self.movement else []) + super().get_chips()
 
     def get_empty(self) -> dict[str, str]:
-        return self.nothing_on_the_day("条件に該当する業務はありません")
+        return self.empty_message_for_day("条件に該当する業務はありません")
 
     def page_context(self, page: ListPage) -> dict[str, Any]:
         return {"deceased": statistics.deceased_note("この件数", self.counts["deceased"], self.day)}

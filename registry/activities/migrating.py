@@ -18,7 +18,7 @@ from nerima_core.history.bulk import create_all_as, save_all_as
 from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from registry.activities.models import Activity, ActivityVersion, CollectingForm
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 CHUNK = 500
 Notices = dict[str, tuple[str, str]]
@@ -29,7 +29,7 @@ class ActivityWriter(LifeWriter):
 
     version = ActivityVersion
     link = "activity"
-    registered = ActivityStatus.REGISTERED
+    registered = FilingStatus.REGISTERED
     sample_identity = Activity()
 
     def new_identity(self, life: Life) -> Activity:

@@ -14,7 +14,7 @@ from nerima_core.organization.models.walking import reached
 from nerima_core.organization.reassignment import Share, Transferring, Way, WithActivity
 from registry.activities import collecting
 from registry.activities.models import ActivityTransfer, ActivityVersion, PlanChange
-from registry.filing.states import UNDECIDED, ActivityStatus
+from registry.filing.states import UNDECIDED, FilingStatus
 
 ACTION = "reorganize"
 # What a version of its own has for itself; everything else goes over as it stands.
@@ -84,7 +84,7 @@ def move_activity(
         valid_to=version.valid_to,
         moved=True,
     )
-    followers = list(version.replaced_by.exclude(status=ActivityStatus.WITHDRAWN))
+    followers = list(version.replaced_by.exclude(status=FilingStatus.WITHDRAWN))
     # An abolition already entered for a later day goes over with the rest.
     version.store_as(actor, action=action, reason=reason, valid_to=on, abolished_on=None, abolition_reason="")
     moved.store_as(actor, action=action, reason=reason)
@@ -121,7 +121,7 @@ def _move_draft(version: ActivityVersion, transferring: Transferring) -> None:
 
 def _registered(departments: Collection[int], on: date) -> QuerySet:
     """In force on `on`, or from a later day."""
-    rows = ActivityVersion.objects.filter(status=ActivityStatus.REGISTERED, department__in=departments)
+    rows = ActivityVersion.objects.filter(status=FilingStatus.REGISTERED, department__in=departments)
     return _in_order(rows.filter(Q(valid_to__isnull=True) | Q(valid_to__gt=on)))
 
 

@@ -9,7 +9,7 @@ from nerima_core.common import municipality
 from nerima_core.common.business_number import BusinessNumberError, parse_as
 from nerima_core.organization.models import Department, Ward
 from registry.activities.models import Activity, ActivityVersion
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 
 def require_numbers_fit(sender: Any, ward: Ward, **kwargs: Any) -> None:
@@ -41,7 +41,7 @@ def next_number(department: Department) -> str:
     taken = {str(number) for number in Activity.objects.exclude(number=None).values_list("number", flat=True)}
     number_format = municipality.last_read().number_format
     if not taken:
-        gives_none = ActivityVersion.objects.filter(status=ActivityStatus.REGISTERED).exists()
+        gives_none = ActivityVersion.objects.filter(status=FilingStatus.REGISTERED).exists()
         return "" if gives_none else _restarted(number_format) or "1"
     own = taken.intersection(Activity.objects.filter(versions__department=department).values_list("number", flat=True))
     number = max(own or taken, key=lambda one: [int(run) for run in re.findall("[0-9]+", one)])

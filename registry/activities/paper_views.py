@@ -6,7 +6,7 @@ from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
 from django.utils.functional import cached_property
 
-from nerima_core.common.limits import holds_overlong_text
+from nerima_core.common.limits import has_overlong_text
 from nerima_core.history.conflicts import Difference
 from nerima_core.history.errors import StaleEdit
 from nerima_core.organization import rules
@@ -26,7 +26,7 @@ def print_activity(request: HttpRequest, pk: int) -> HttpResponse:
     sheet = sheets.get(CODE)
     rules.find(ActivityVersion.objects.all(), request.user, "print_activity", pk=pk)
     version = sheet.queryset().get(pk=pk)
-    if holds_overlong_text(version):
+    if has_overlong_text(version):
         return print_as_job(request, BATCH, [pk], back=version.get_absolute_url())
     return sheet_pdf(request, CODE, version, f"{CODE}-{version.pk}")
 

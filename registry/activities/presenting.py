@@ -20,9 +20,9 @@ from registry.activities.field_display import differences, lines
 from registry.activities.models import Activity, ActivityTransfer, ActivityVersion, CustomField
 from registry.activities.scans import SCANS
 from registry.filing.plan_changes.change_menu import change_menu
-from registry.filing.plan_changes.services import of_entry
+from registry.filing.plan_changes.services import plan_changes_for_entry
 from registry.filing.procedure import transitions
-from registry.filing.procedure.entry_page import Button, EntryPage, buttons_to, in_sight
+from registry.filing.procedure.entry_page import Button, EntryPage, buttons_to, versions_visible_to
 from registry.filing.sheets.lines import SheetLine
 
 
@@ -97,11 +97,11 @@ def transfers_of(version: ActivityVersion) -> list[ActivityTransfer]:
 
 
 def visible_versions(user: User, activity: Activity) -> QuerySet:
-    """As `in_sight`; each knows its `first_registered_on`."""
-    rows = in_sight(ActivityVersion.objects.filter(activity=activity), user).with_first_registered_on()
+    """As `versions_visible_to`; each knows its `first_registered_on`."""
+    rows = versions_visible_to(ActivityVersion.objects.filter(activity=activity), user).with_first_registered_on()
     rows = rows.annotate(
         has_transfers=Exists(ActivityTransfer.objects.filter(activity=activity)),
-        has_plan_changes=Exists(of_entry(ActivityVersion(activity=activity))),
+        has_plan_changes=Exists(plan_changes_for_entry(ActivityVersion(activity=activity))),
         has_custom_fields=Exists(CustomField.objects.all()),
     )
     return rows.prefetch_related("collecting_forms")

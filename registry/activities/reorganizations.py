@@ -13,9 +13,9 @@ from nerima_core.history.write_context import WriteContext
 from nerima_core.organization.models import Department
 from registry.activities.models import ActivityTransfer, ActivityVersion
 from registry.activities.moving import retitled
-from registry.filing.procedure.corrections import drop_move
+from registry.filing.procedure.corrections import withdraw_moved_version
 from registry.filing.procedure.version_writes import validate_and_save
-from registry.filing.states import UNDECIDED, ActivityStatus
+from registry.filing.states import UNDECIDED, FilingStatus
 
 
 def move_back(successors: Mapping[int, set[int]], on: date, write: WriteContext) -> None:
@@ -24,7 +24,7 @@ def move_back(successors: Mapping[int, set[int]], on: date, write: WriteContext)
     `successors` maps each ended department's id to its successors' ids. This is an
     `organization.staff_moves.cancellations.Reverser`.
     """
-    coming = Q(status=ActivityStatus.REGISTERED, valid_from__gte=on) | Q(status__in=UNDECIDED)
+    coming = Q(status=FilingStatus.REGISTERED, valid_from__gte=on) | Q(status__in=UNDECIDED)
     versions = ActivityVersion.objects.filter(coming, department__in=set().union(*successors.values()))
     for version in list(versions.select_for_update(of=("self",)).order_by("activity", "valid_from", "pk")):
         version.refresh_from_db()  # dropping the previous version may have changed its `replaces`
@@ -37,7 +37,7 @@ def move_back(successors: Mapping[int, set[int]], on: date, write: WriteContext)
         )
         before: Any = version.replaces
         if version.moved and version.valid_from == on and before.department == former:
-            drop_move(version, write)
+            withdraw_moved_version(version, write)
         for transfer in transfers.filter(source=successor):
             validate_and_save(transfer, write, source=former)
 

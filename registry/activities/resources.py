@@ -9,7 +9,7 @@ from django.db.models import QuerySet
 
 from nerima_core.common import municipality
 from nerima_core.common.business_number import BusinessNumberError, parse, parse_as
-from nerima_core.common.values import joined, listed, without_note
+from nerima_core.common.values import join_unused, listed, without_note
 from nerima_core.exchange.cells import Answer, Choices, Day, Days, Lines, Name, PartialDay, Text, plain
 from nerima_core.exchange.columns import Column, model_column
 from nerima_core.exchange.departments import HEADINGS, DepartmentName
@@ -315,7 +315,7 @@ def _collection(text: str) -> tuple[str, str]:
             said.append(note * is_choice)
         else:
             said.append(item)
-    return "、".join(chosen), joined(*said)
+    return "、".join(chosen), join_unused(*said)
 
 
 def _canonical(row: Any) -> str:

@@ -10,7 +10,7 @@ from nerima_core.search.documents import DocumentKind, register
 from nerima_core.search.versioned import Versioned
 from registry.activities.custom_fields import values as custom_values
 from registry.activities.models import Activity, ActivityVersion, CollectingForm, CustomField, with_forms
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 KIND, PLACE = "activity", 1
 FIELDS = [
@@ -75,7 +75,7 @@ VERSIONS = Versioned(
     kind=KIND,
     model=ActivityVersion,
     identity="activity",
-    decided=frozenset({ActivityStatus.REGISTERED}),
+    decided=frozenset({FilingStatus.REGISTERED}),
     view="view_activityversion",
     fields=FIELDS,
     texts=_texts,
@@ -86,5 +86,5 @@ VERSIONS = Versioned(
     related=["activity", "department__parent"],
     prefetch=[with_forms()],
     long=["purpose", "items", "subjects"],
-    kept=~Q(status=ActivityStatus.WITHDRAWN) | Q(moved=False, ends_on=None),
+    kept=~Q(status=FilingStatus.WITHDRAWN) | Q(moved=False, ends_on=None),
 )

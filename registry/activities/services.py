@@ -28,7 +28,7 @@ from registry.activities.numbering import next_number
 from registry.activities.signals import activity_numbered, activity_registered
 from registry.filing.procedure import transitions, version_writes
 from registry.filing.procedure.register_interface import notify_departments
-from registry.filing.states import UNDECIDED, ActivityStatus
+from registry.filing.states import UNDECIDED, FilingStatus
 from registry.filing.timeline import lasting, timeline_of
 
 # What a person fills in; number, state and dates of validity are set by the steps of the procedure.
@@ -73,7 +73,7 @@ def edit_activity(version: ActivityVersion, *, values: dict[str, Any], lock: int
     version.check_lock(lock)
     if version.ends_on:
         raise DomainError(version_writes.ASKS_FOR_END)
-    transitions.register_of(version).ask_for_day(version, values.get("starts_on", version.starts_on))
+    transitions.register_of(version).set_requested_day(version, values.get("starts_on", version.starts_on))
     version.has_my_number = values.get("has_my_number", version.has_my_number)
     fill(version, values)
     return version.save_as(actor, action="edit_activity")
@@ -105,7 +105,7 @@ def register_activity(
     write = WriteContext(actor, "register_activity", reason)
     if version.ends_on:
         last = transitions.register_of(version).last_before_end(version, on, write)
-        if records := transitions.ending_with(version, on):
+        if records := transitions.records_ending_with(version, on):
             timeline_of(records[0]).end_with(version, records, on, route, actor)
         version_writes.close_request(version, write, on_paper)
         abolish_activity(last, on=on, reason=version.end_reason, actor=actor)
@@ -178,8 +178,8 @@ def _draft_after(
     draft = ActivityVersion(activity=version.activity, replaces=version, department=department)
     draft.is_searchable = version.is_searchable
     draft.custom_values = version.custom_values
-    transitions.register_of(draft).ask_for_day(draft, starts_on)
-    version_writes.ask_for_end(draft, ends_on, write, since=None)
+    transitions.register_of(draft).set_requested_day(draft, starts_on)
+    version_writes.mark_as_abolition_request(draft, ends_on, write, since=None)
     fill(draft, {name: getattr(version, name) for name in EDITABLE})
     draft.save_as(write.actor, action=write.action, reason=write.reason)
     collecting.copy_forms(version, draft, actor=write.actor)
@@ -196,7 +196,7 @@ def number_activity(version: ActivityVersion, *, number: str, actor: Actor) -> A
     business_number.validate_business_number(number)
     version.number_as_printed, write = number, WriteContext(actor, "number_activity", "")
     give_number(version, write)
-    for one in version.activity.versions.exclude(status=ActivityStatus.WITHDRAWN):
+    for one in version.activity.versions.exclude(status=FilingStatus.WITHDRAWN):
         version_writes.validate_and_save(one, write, number_as_printed=number, lock=one.lock + 1)
     version.refresh_from_db()
     text = f"業務「{version.name}」の業務登録番号が、{version.activity.number}になりました。記録票にも記入しています。"
@@ -217,7 +217,7 @@ def abolish_activity(version: ActivityVersion, *, on: date, reason: str, actor: 
     version, *moves = _ending(version, on)
     for move in moves:
         write = WriteContext(actor, moving.ACTION, f"{format_date(on)}の廃止により、効力を生じない")
-        version_writes.validate_and_save(move, write, status=ActivityStatus.WITHDRAWN, valid_from=None, valid_to=None)
+        version_writes.validate_and_save(move, write, status=FilingStatus.WITHDRAWN, valid_from=None, valid_to=None)
     version.valid_to = version.abolished_on = on
     version.abolition_reason = actions.reason_or_label("abolish_activity", reason)
     version.store_as(actor, action="abolish_activity", reason=reason)
@@ -226,13 +226,13 @@ def abolish_activity(version: ActivityVersion, *, on: date, reason: str, actor: 
         "併せて終了しなかった記録票などがある場合は、終了または変更が必要です。"
     )
     url = reverse("view_activity", args=[version.activity_id])
-    notify_departments(dependent_rows.concerned(version, on), mailable(text), url, actor)
+    notify_departments(dependent_rows.affected_departments(version, on), mailable(text), url, actor)
     return version
 
 
 def _require_lasting(version: ActivityVersion) -> list[ActivityVersion]:
     """The versions in force or to come, locked; `version` must be one of them."""
-    rows = version.activity.versions.filter(status=ActivityStatus.REGISTERED).select_for_update()
+    rows = version.activity.versions.filter(status=FilingStatus.REGISTERED).select_for_update()
     line = lasting(list(rows.order_by("valid_from")))
     if version not in line:
         raise DomainError(_ABOLISHED if line[-1].abolished_on else _CHANGED)
@@ -246,7 +246,7 @@ def _ending(version: ActivityVersion, on: date) -> list[ActivityVersion]:
     line = _require_lasting(version)
     if line[-1].abolished_on:
         raise DomainError(_ABOLISHED)
-    if fault := transitions.register_of(version).day_fault(version, on, is_end=True):
+    if fault := transitions.register_of(version).date_error(version, on, is_end=True):
         raise ValidationError({"on": fault})
     return line[sum(one.valid_from is not None and one.valid_from < on for one in line) - 1 :]
 

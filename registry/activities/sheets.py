@@ -49,7 +49,7 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
         form.text_row("media"),
         form.option_row("sensitive", inline=True),
         form.option_row("deceased", inline=True),
-        *custom_sheets.rows([custom_sheets.marked(box) for box in values.get(custom_sheets.KEY, [])]),
+        *custom_sheets.rows([custom_sheets.with_internal_mark(box) for box in values.get(custom_sheets.KEY, [])]),
         *map(form.text_row, _DATES),
         *(form.option_row(key, inline=True) for key in links.BOXES if key in layout["wording"]["labels"]),
     ]

@@ -15,9 +15,9 @@ from nerima_core.common import fiscal_year, regime
 from nerima_core.history.versions import in_force_on
 from nerima_core.organization.models import Department, DepartmentKind
 from registry.activities.models import ActivityVersion
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
-REGISTERED = Q(status=ActivityStatus.REGISTERED)
+REGISTERED = Q(status=FilingStatus.REGISTERED)
 # 動き: the three kinds of events, with their words.
 MOVEMENTS = {"new": "新規", "abolished": "廃止", "changed": "変更"}
 

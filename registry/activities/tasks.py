@@ -5,11 +5,11 @@ from typing import Any
 from django.urls import reverse_lazy
 
 from nerima_core.web.tasks import Drafts, Priority, Task, TaskSource, register
-from registry.activities.consistency.tasks import Misfits, WatchedMisfits
+from registry.activities.consistency.tasks import InconsistencyTasks, WatchedInconsistencyTasks
 from registry.activities.entry_updates.tasks import OutdatedCopies
 from registry.activities.models import ActivityVersion
 from registry.activities.plan_change_tasks import PlanChangesToAccept, PlanChangesToApprove
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 
 class Activities(TaskSource):
@@ -32,7 +32,7 @@ class ActivitiesToApprove(Activities):
     form = "approve_activity"
     assumed_days = 7
     actions, end_verb = ("approve_activity",), "業務の廃止を承認する"
-    list_url = reverse_lazy("activity_list", query={"state": ActivityStatus.AWAITING_HEAD})
+    list_url = reverse_lazy("activity_list", query={"state": FilingStatus.AWAITING_HEAD})
 
 
 @register
@@ -41,7 +41,7 @@ class ActivitiesToRegister(Activities):
     priority = Priority.REVIEW
     verb, button, form, assumed_days = "業務登録を審査する", "審査", "register_activity", 14
     actions, end_verb = ("register_activity",), "業務の廃止を審査する"
-    list_url = reverse_lazy("activity_list", query={"state": ActivityStatus.SUBMITTED})
+    list_url = reverse_lazy("activity_list", query={"state": FilingStatus.SUBMITTED})
 
 
 @register
@@ -49,11 +49,11 @@ class ActivityDrafts(Activities, Drafts):
     code, title, order = "activity_drafts", "作成中の業務登録", 73
     verb, button, form = "業務登録を作成して提出する", "再開", "resume_activity"
     actions = ("submit_activity",)
-    list_url = reverse_lazy("activity_list", query={"state": ActivityStatus.DRAFT})
+    list_url = reverse_lazy("activity_list", query={"state": FilingStatus.DRAFT})
 
 
 register(PlanChangesToApprove)
 register(PlanChangesToAccept)
-register(Misfits)
-register(WatchedMisfits)
+register(InconsistencyTasks)
+register(WatchedInconsistencyTasks)
 register(OutdatedCopies)

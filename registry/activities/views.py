@@ -30,10 +30,12 @@ def view_activity(request: HttpRequest, pk: int) -> HttpResponse:
     activity = page.activity
     context = page.context(request, asked) | {"misfits": marks(request.user, activity, today)}
     if page.registered and (last := page.registered[0]).abolished_on:  # the notice of the abolition leads here
-        context["leftovers"] = dependent_rows.hanging_on(request.user, activity.pk, max(today, last.abolished_on))
+        context["leftovers"] = dependent_rows.visible_dependent_rows(
+            request.user, activity.pk, max(today, last.abolished_on)
+        )
         context["offers"] = offers.shown(request.user, last) if context["leftovers"] else []
     elif page.undecided:
-        context["ending"] = steps.links_to(transitions.ending_with(page.undecided))
+        context["ending"] = steps.links_to(transitions.records_ending_with(page.undecided))
     return render(request, "registry/activity.html", context)
 
 
@@ -63,9 +65,9 @@ class ActivityStepView(VersionFormView):
 
 def ending_context(user: User, version: ActivityVersion, on: date, today: date) -> dict[str, Any]:
     """For a request for 廃止: what ends with the activity, and what else hangs on it. Each is listed once."""
-    rows = transitions.ending_with(version, on)
+    rows = transitions.records_ending_with(version, on)
     ended = {timeline_of(row).url(one) for row in rows for one in timeline_of(row).line(row)}
-    hanging = dependent_rows.hanging_on(user, version.activity_id, today)
+    hanging = dependent_rows.visible_dependent_rows(user, version.activity_id, today)
     left = [one for one in hanging if one.url not in ended]
     return {"ending": steps.links_to(rows), "leftovers": left, "is_request": True, "offers": []}
 
@@ -87,7 +89,7 @@ class AbolishActivityView(steps.AbolishView, ActivityStepView):
     success_message = "業務を廃止しました。"
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        hanging = dependent_rows.hanging_on(self.user, self.object.activity_id, self.today)
+        hanging = dependent_rows.visible_dependent_rows(self.user, self.object.activity_id, self.today)
         return super().page_context(form) | {"leftovers": hanging, "offers": offers.shown(self.user, self.object)}
 
 

@@ -17,15 +17,15 @@ from registry.activity_filing import cell_forms, cells, services
 from registry.activity_filing.comment_services import find_comment, reply_to_comment
 from registry.activity_filing.facts import Version
 from registry.activity_filing.question_views import VersionView
-from registry.activity_filing.questions import ACTIVITY, FILE, awaited_url, drafts_of, kind_of, label_of
+from registry.activity_filing.questions import ACTIVITY, FILE, drafts_of, kind_of, label_of, open_questions_url
 from registry.file_register.forms import PersonalFileForm
 from registry.file_register.impact import of_file
 from registry.filing.plan_changes.change_menu import change_menu
 from registry.filing.procedure import transitions
-from registry.filing.procedure.forms import add_start
+from registry.filing.procedure.forms import add_change_date_field
 from registry.filing.sheets.comment_base import Comment
 from registry.filing.sheets.lines import PlacedComment
-from registry.filing.states import UNDECIDED, ActivityStatus
+from registry.filing.states import UNDECIDED, FilingStatus
 from registry.filing.views import replies
 from registry.filing.views.cells import CellView, ChangeView
 
@@ -81,7 +81,10 @@ class EditCellView(EntryCellView):
         """
         if self.key != "keeping":
             return self.get_back_url()
-        return awaited_url(draft for draft in drafts_of(self.object) if kind_of(draft) is FILE) or self.get_back_url()
+        return (
+            open_questions_url(draft for draft in drafts_of(self.object) if kind_of(draft) is FILE)
+            or self.get_back_url()
+        )
 
 
 class ReplyOnEntryView(replies.ReplyView):
@@ -129,7 +132,7 @@ class ReviseEntryView(EntryCellView, ChangeView[Version]):
 
     def get_question(self) -> cell_forms.CellEditor:
         question = super().get_question()
-        add_start(question.form, self.object)
+        add_change_date_field(question.form, self.object)
         question.form.fields["reason"] = textarea_field("変更の理由", 2)
         question.form.fields["lock"] = IntegerField(widget=HiddenInput, initial=self.object.lock)
         return question
@@ -147,16 +150,16 @@ class ReviseEntryView(EntryCellView, ChangeView[Version]):
             actor=self.user,
             starts_on=form.cleaned_data.get("starts_on"),
         )
-        drafts = [version for version in [draft, *followed] if version.status == ActivityStatus.DRAFT] or [draft]
+        drafts = [version for version in [draft, *followed] if version.status == FilingStatus.DRAFT] or [draft]
         _warn_of_separate_drafts(self, drafts)
         return drafts[0]
 
     def get_next_url(self, result: Version) -> str:
-        if result.status != ActivityStatus.DRAFT:
+        if result.status != FilingStatus.DRAFT:
             messages.success(self.request, "本人の数を登録しました。")
             return transitions.page_of(result)
         if self.key == "forms":
-            return cells.forms_url(result)
+            return cells.collecting_forms_url(result)
         return cells.cell_url(result, self.key)
 
     def sheet_context(self) -> dict[str, Any]:
@@ -177,7 +180,7 @@ class ReviseEntryView(EntryCellView, ChangeView[Version]):
 
 def _warn_of_separate_drafts(view: VersionView, versions: list[Version]) -> None:
     together = transitions.parts_of(versions[0])
-    apart = [label_of(other) for other in versions if other.status == ActivityStatus.DRAFT and other not in together]
+    apart = [label_of(other) for other in versions if other.status == FilingStatus.DRAFT and other not in together]
     if apart:
         messages.warning(
             view.request, f"{'、'.join(apart)}の変更は、別の手続です。ホームの要対応から提出してください。"

@@ -15,7 +15,7 @@ from nerima_core.web.interview import Question
 from nerima_core.web.sheet_cells import Cell, SheetCells, read_sheet
 from registry.activities import sheets as activity_sheets
 from registry.activities.custom_fields.values import required_fields
-from registry.activities.kind_suggestions import proposal_note
+from registry.activities.kind_suggestions import suggestion_note
 from registry.activities.models import ActivityVersion
 from registry.activity_filing import forms
 from registry.activity_filing.cell_forms import CellEditor
@@ -37,7 +37,7 @@ from registry.filing.sheets.comment_base import CommentState
 from registry.filing.sheets.entry_sheet import BEFORE
 from registry.filing.sheets.lines import InlineField, PlacedComment, SheetLine
 from registry.filing.sheets.tabs import FilingSheet
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 
 def questions_of(version: Version) -> dict[str, Question]:
@@ -65,7 +65,7 @@ def find_question(version: Version, key: str) -> Question:
 
 def cell_url(version: Version, key: str) -> str:
     """Return the URL of the sheet on which the version can be changed, anchored at the cell `key`."""
-    if version.status == ActivityStatus.REGISTERED:
+    if version.status == FilingStatus.REGISTERED:
         return f"{url_for('revise', version)}#cell-{key}"
     return f"{check_url(version)}?sheet={tab_of(version)}#cell-{key}"
 
@@ -82,12 +82,12 @@ class AnswerLine(SheetLine):
 
 
 def question_url(version: Version, key: str) -> str:
-    if version.status == ActivityStatus.REGISTERED:
+    if version.status == FilingStatus.REGISTERED:
         return f"{url_for('revise', version)}?cell={key}"
-    return forms_url(version) if key == "forms" else url_for("edit_cell_of", version, key)
+    return collecting_forms_url(version) if key == "forms" else url_for("edit_cell_of", version, key)
 
 
-def forms_url(version: Version) -> str:
+def collecting_forms_url(version: Version) -> str:
     """Return the URL of the page that edits the version's collecting forms (帳票), which are rows of their own."""
     return transitions.register_of(version).url(version, "edit_collecting_forms") + "?checking=forms"
 
@@ -111,7 +111,7 @@ def placed_comments(version: Version, *, with_fresh: bool = False) -> list[Place
                 where=version.name,
                 edit_url=question_url(version, comment.cell),
                 reply_url=url_for("reply_on", version, str(comment.pk)),
-                is_mended=question is None or forms.text_of(version, question) != comment.wording,
+                is_mended=question is None or forms.answer_text(version, question) != comment.wording,
             )
         )
     return placed
@@ -147,7 +147,7 @@ class AnswerSheet(FilingSheet):
         self.tab = tab_of(version)
         self.label = "業務登録票" if self.kind is ACTIVITY else f"単票：{version.name}"
         self.pdf_url = reverse(self.kind.print_route, args=[version.pk])
-        self.replaced = None if version.status == ActivityStatus.REGISTERED else cast(Version | None, version.replaces)
+        self.replaced = None if version.status == FilingStatus.REGISTERED else cast(Version | None, version.replaces)
 
     @cached_property
     def questions(self) -> dict[str, Question]:
@@ -169,7 +169,7 @@ class AnswerSheet(FilingSheet):
         keys = [field.cell for field in self.kind.fields if field.name in required]
         keys += [field.name for field in required_fields(version)]
         asked = [key for key in dict.fromkeys(keys) if key in self.questions]
-        return [key for key in asked if not forms.text_of(version, self.questions[key])]
+        return [key for key in asked if not forms.answer_text(version, self.questions[key])]
 
     @cached_property
     def is_incomplete(self) -> bool:
@@ -195,14 +195,14 @@ class AnswerSheet(FilingSheet):
         line = AnswerLine(key, label, "", cell, version=version, question=question)
         if question is None:
             return line
-        line.text = forms.text_of(version, question)
+        line.text = forms.answer_text(version, question)
         line.url = question_url(version, key)
         line.note = _note(line)
         line.missing = [label] if key in self.missing else []
         # these answers concern this filing only
         replaced = None if key in ("change_day", "my_number") else self.replaced
         for name, state in {BEFORE: replaced, "差戻し時": self.returned}.items():
-            if state and (former := _wording(state, key, question)) != _wording(version, key, question):
+            if state and (former := _cell_text(state, key, question)) != _cell_text(version, key, question):
                 line.earlier.append((name, former))
         return line
 
@@ -236,7 +236,7 @@ class AnswerSheet(FilingSheet):
         return read_sheet(code, version, baseline)
 
 
-def _wording(version: Version, key: str, question: Question) -> str:
+def _cell_text(version: Version, key: str, question: Question) -> str:
     """Return the text of the cell `key`, for comparing two versions.
 
     One answer fills both cells of a file's kind (種別), so for these the cell's own value is returned.
@@ -245,7 +245,7 @@ def _wording(version: Version, key: str, question: Question) -> str:
         for field in kind_of(version).fields:
             if field.cell == key:
                 return shown(field.name, getattr(version, field.name))
-    return forms.text_of(version, question)
+    return forms.answer_text(version, question)
 
 
 def _columns(version: Version) -> dict[str, object]:
@@ -258,5 +258,5 @@ def _note(line: AnswerLine) -> str:
     if isinstance(version, PersonalFileVersion):
         return f"単票に記載しない部分を含む内容：{line.text}" if line.key in version.withheld_parts else ""
     if line.key == "item_kinds" and not version.valid_from:
-        return proposal_note(version.items, version.item_kinds)
+        return suggestion_note(version.items, version.item_kinds)
     return ""

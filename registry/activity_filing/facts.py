@@ -10,7 +10,7 @@ from registry.activities.custom_fields import values as custom_values
 from registry.activities.models import ActivityVersion
 from registry.file_register.kinds import FileKind
 from registry.file_register.models import PersonalFileVersion
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 type Version = ActivityVersion | PersonalFileVersion
 
@@ -25,7 +25,7 @@ def keeping_of(file: PersonalFileVersion) -> str:
     return "both" if file.kind == FileKind.COMPUTER and file.has_manual_twin else file.kind
 
 
-def facts_of(version: Version) -> dict[str, Any]:
+def shared_facts_of(version: Version) -> dict[str, Any]:
     """Return the facts that an activity shares with its files, keyed by the file's field names.
 
     For a file, `persons` is the count filed with the version, or else the file's newest count.
@@ -48,7 +48,10 @@ def answers_of(version: Version, names: Sequence[str]) -> dict[str, Any]:
         unsaid = "none" if version.is_searchable is False else ""
         own = {"keeping": keeping_of(files[0]) if files else unsaid}
     elif version.pk:
-        own = {"keeping": keeping_of(version), "persons": facts_of(version)["persons"] if "persons" in names else ""}
+        own = {
+            "keeping": keeping_of(version),
+            "persons": shared_facts_of(version)["persons"] if "persons" in names else "",
+        }
     else:
         own = {"keeping": "", "persons": ""}
     return {name: getattr(version, name) for name in names if hasattr(version, name)} | {
@@ -66,27 +69,27 @@ def is_same(one: object, other: object) -> bool:
     return str(one).split() == str(other).split()
 
 
-def carried(version: Version, before: Mapping[str, Any], after: Mapping[str, Any]) -> dict[str, Any]:
+def values_to_carry_over(version: Version, before: Mapping[str, Any], after: Mapping[str, Any]) -> dict[str, Any]:
     """Return the new values of the facts that changed from `before` to `after` and still have the old value in
     `version`.
 
     The keys are the version's own field names.
     """
-    held = facts_of(version)
+    held = shared_facts_of(version)
     changed = [name for name in held if is_same(held[name], before[name]) and not is_same(before[name], after[name])]
     if isinstance(version, ActivityVersion):
         return {SHARED_FIELDS[name]: after[name] for name in changed if name in SHARED_FIELDS}
     return {name: after[name] for name in changed}
 
 
-def current(rows: QuerySet[Any], identity: str) -> list[Any]:
+def current_versions(rows: QuerySet[Any], identity: str) -> list[Any]:
     """Return one version of each activity or file in `rows` that has not ended.
 
     That is its undecided version if it has one, else the one in force, else the first to begin. `identity` names the
     attribute that identifies the activity or file.
     """
     today = timezone.localdate()
-    rows = rows.exclude(status=ActivityStatus.WITHDRAWN).filter(Q(valid_to=None) | Q(valid_to__gt=today))
+    rows = rows.exclude(status=FilingStatus.WITHDRAWN).filter(Q(valid_to=None) | Q(valid_to__gt=today))
     return list({getattr(one, identity): one for one in rows.order_by(F("valid_from").desc(nulls_last=True))}.values())
 
 
@@ -97,7 +100,7 @@ def files_of(activities: Iterable[int]) -> list[PersonalFileVersion]:
     serving = set(linked.values_list("pk", flat=True))
     if not serving:
         return []
-    found = current(rows.filter(file__in=linked.values("file")), "file_id")
+    found = current_versions(rows.filter(file__in=linked.values("file")), "file_id")
     return sorted((one for one in found if one.pk in serving), key=lambda one: one.file_id)
 
 
@@ -105,6 +108,6 @@ def related_to(version: Version) -> list[Version]:
     """Return the current versions of an activity's files, or of a file's activities followed by their other files."""
     if isinstance(version, ActivityVersion):
         return [*files_of([version.activity_id])]
-    activities = current(ActivityVersion.objects.filter(activity__in=version.activities), "activity_id")
+    activities = current_versions(ActivityVersion.objects.filter(activity__in=version.activities), "activity_id")
     files = files_of(one.activity_id for one in activities)
     return [*activities, *(one for one in files if one.file_id != version.file_id)]

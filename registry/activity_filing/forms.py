@@ -16,11 +16,11 @@ from nerima_core.web.interview import CHIPS, Block, Question
 from nerima_core.web.routes import link_to
 from registry.activities import field_display
 from registry.activities.custom_fields import values as custom_values
-from registry.activities.kind_suggestions import proposal_note
+from registry.activities.kind_suggestions import suggestion_note
 from registry.activities.models import ActivityVersion
 from registry.activity_filing.change_choices import RECORD_CHOICES
-from registry.activity_filing.facts import KEEPING, Version, answers_of, current
-from registry.activity_filing.questions import ACTIVITY, FILE, QUESTIONS, is_new, kind_of, needed_of
+from registry.activity_filing.facts import KEEPING, Version, answers_of, current_versions
+from registry.activity_filing.questions import ACTIVITY, FILE, QUESTIONS, is_new, kind_of, needed_field_names
 from registry.file_register import ordinance_categories
 from registry.file_register.activity_lines import names_of
 from registry.file_register.defaults import invites_proposals
@@ -63,7 +63,7 @@ def inclusion_field(label: str) -> forms.TypedChoiceField:
     )
 
 
-def text_of(version: Version, question: Question) -> str:
+def answer_text(version: Version, question: Question) -> str:
     """Return the version's answer to the question as display text."""
     if question.key == "business":
         return "、".join(names_of(version.activities).values()) if isinstance(version, PersonalFileVersion) else ""
@@ -145,7 +145,7 @@ def ask(
         form.fields["recipients"] = RecipientsField(label="経常的提供先", widget=textarea_widget(2), required=is_strict)
         added.append("recipients")
     form.initial.update(answers_of(version, added) if version.pk else {})
-    form.needed = frozenset([*needed_of(version), *(added if is_new(version) else [])]).difference(known)
+    form.needed = frozenset([*needed_field_names(version), *(added if is_new(version) else [])]).difference(known)
     for name in form.needed & form.fields.keys():
         form.fields[name].required |= is_strict
     return [_block(form, version, one, in_rows) for one in asked]
@@ -176,9 +176,9 @@ def _block(form: forms.BaseForm, version: Version, question: Question, in_rows: 
         return Block(question, "", fields, [])
     heading = "" if in_rows else question.word(*fields)
     if in_rows:
-        question.word_rows(*fields)
+        question.apply_labels(*fields)
     if question.key == "item_kinds" and isinstance(version, ActivityVersion):
-        fields[0].help_text += proposal_note(version.items, version.item_kinds)
+        fields[0].help_text += suggestion_note(version.items, version.item_kinds)
         fields[0].field.widget.attrs |= CHIPS
     return Block(question, heading, fields or more, more if fields else [])
 
@@ -192,7 +192,7 @@ def narrow(form: ProjectModelForm, blocks: Sequence[Block], *kept: str) -> None:
     form.fields = {name: field for name, field in form.fields.items() if name in names}
 
 
-def set_errors_aside(form: forms.BaseForm) -> list[forms.BoundField]:
+def clear_field_errors(form: forms.BaseForm) -> list[forms.BoundField]:
     """Clear the form's field errors so that a half-done draft can be saved, and return the fields with invalid input.
 
     A blank text field is saved as blank. Errors on `lock` and `department` are kept.
@@ -207,7 +207,7 @@ def set_errors_aside(form: forms.BaseForm) -> list[forms.BoundField]:
     return [field for field in form if field.name in faulty]
 
 
-def unstorable(form: forms.BaseForm) -> list[forms.BoundField]:
+def unstorable_fields(form: forms.BaseForm) -> list[forms.BoundField]:
     """Return the fields whose input would be lost on saving and reopening the draft.
 
     Their columns cannot distinguish "none" (なし) or "no" from no answer.
@@ -233,11 +233,11 @@ def activity_field(user: User) -> forms.ModelChoiceField:
     own = rules.permitted(ActivityVersion.objects.all(), user, "view_activityversion")
     own = own.filter(department__in=rules.permitted(Department.objects.all(), user, "create_personal_file"))
     own = own.only("name", "activity", "valid_to").order_by("name")
-    rows = own.filter(pk__in=[one.pk for one in current(own, "activity_id")])
+    rows = own.filter(pk__in=[one.pk for one in current_versions(own, "activity_id")])
     return forms.ModelChoiceField(rows, label="業務", required=False, empty_label="選択してください")
 
 
-class SubjectForm(ProjectForm):
+class ChooseChangeForm(ProjectForm):
     """The form for choosing which activity, file or record (記録票) to change (変更する).
 
     Each choice's value is the URL of the page that starts the change.
@@ -252,7 +252,7 @@ class SubjectForm(ProjectForm):
             if rules.may(user, action := f"revise_{kind.code}"):
                 rows = rules.permitted(kind.model.objects.only("name", identity, "valid_to"), user, action)
                 rows = rows.exclude(**{f"{identity}__versions__status__in": UNDECIDED})
-                found = sorted(current(rows, f"{identity}_id"), key=str)
+                found = sorted(current_versions(rows, f"{identity}_id"), key=str)
                 groups.append((kind.short, [(link_to(action)(one), one.name) for one in found]))
         if records := [group for choices_for in RECORD_CHOICES for group in choices_for(user)]:
             self.fields["subject"].label = "変更する業務・個人情報ファイル・記録票"

@@ -38,7 +38,7 @@ def unsaved_text(user: User, drafts: list[Version]) -> legacy_buffers.UnsavedTex
     for editor, buffer in buffers:
         draft = editors[editor]
         sheet = f"{label_of(draft)}：" if len(drafts) > 1 else ""
-        for label, text in legacy_buffers.typed_lines(buffer, kind_of(draft).form(instance=copy(draft))):
+        for label, text in legacy_buffers.unsaved_fields(buffer, kind_of(draft).form(instance=copy(draft))):
             typed.append((sheet + label, text))
     _, newest = buffers[0]
     return legacy_buffers.UnsavedText(

@@ -23,31 +23,31 @@ from nerima_core.web.interview import (
     Block,
     Group,
     Question,
+    buffer_unsaved_input,
     choose_source,
     columns,
     copy_source,
     goes_on,
-    keep_unread,
-    note_draft,
-    paused,
-    unread_on,
+    remember_created_draft,
+    route_after_pause,
+    unsaved_input_for,
 )
 from nerima_core.web.service_views import ServiceFormView
 from registry.activities.forms import CreateActivityForm
 from registry.activities.services import create_activity
 from registry.activity_filing import cells, forms, services
-from registry.activity_filing.facts import KEEPING, Version, answers_of, current, is_same
+from registry.activity_filing.facts import KEEPING, Version, answers_of, current_versions, is_same
 from registry.activity_filing.questions import (
     ACTIVITY,
     FILE,
     QUESTIONS,
-    awaited_url,
     check_url,
     companion_of,
     drafts_of,
     groups_of,
     label_of,
     lacks_answers,
+    open_questions_url,
     resume_url,
     url_for,
 )
@@ -57,8 +57,8 @@ from registry.file_register.models import PersonalFileVersion
 from registry.filing.procedure import transitions
 from registry.filing.states import UNNAMED
 
-_OF_THE_ACTIVITY = ("purpose", "scope", "items", "has_sensitive", "collection_method")
-_ASKED_ANEW = {
+_INHERITED_FROM_ACTIVITY = ("purpose", "scope", "items", "has_sensitive", "collection_method")
+_NOT_COPIED = {
     *("department", "responsible", "request_office", "number_as_printed", "activities"),
     *("started_on", "held_from", "persons", "has_sensitive", "has_ordinance_sensitive", "exclusions"),
     "invites_proposals",
@@ -89,7 +89,9 @@ class PageView(QuestionsView):
     def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         if "earlier" not in request.GET:
             return super().get(request, *args, **kwargs)
-        sheets = current(self.sources().select_related("department"), "file_id" if self.kind is FILE else "activity_id")
+        sheets = current_versions(
+            self.sources().select_related("department"), "file_id" if self.kind is FILE else "activity_id"
+        )
         return choose_source(request, [(sheet.pk, sheet.name, sheet.department.name) for sheet in sheets])
 
     def departments(self) -> QuerySet[Department]:
@@ -113,7 +115,7 @@ class PageView(QuestionsView):
             self._ask_about_file(companion_of(version))
 
     def _copied(self, form: ProjectModelForm, block: Block, source: Version) -> Block:
-        said = answers_of(source, [field.name for field in block.all_fields if field.name not in _ASKED_ANEW])
+        said = answers_of(source, [field.name for field in block.all_fields if field.name not in _NOT_COPIED])
         values = {name: value for name, value in said.items() if value not in (None, "", [])}
         form.initial.update(values)
         return replace(block, origins=dict.fromkeys(values, self.copy_note))
@@ -124,7 +126,7 @@ class PageView(QuestionsView):
         groups = groups_of(file, "companion")
         asked = [question for group in groups for question in group.questions]
         is_strict = goes_on(self.request) and self.has_file
-        known = [*_OF_THE_ACTIVITY, "name"]
+        known = [*_INHERITED_FROM_ACTIVITY, "name"]
         self.file_blocks = forms.ask(form, file, asked, is_strict=is_strict, in_rows=True, known=known)
         forms.narrow(form, self.file_blocks)
         form.fields["name"].required = False
@@ -139,16 +141,16 @@ class PageView(QuestionsView):
     def validate(self, form: BaseForm) -> bool:
         saved = [form, self.file_form] if self.file_form and self.has_file else [form]
         if not goes_on(self.request):
-            self.faulty = [field for one in saved for field in forms.set_errors_aside(one)]
-            self.unread = [*self.faulty, *(field for one in saved for field in forms.unstorable(one))]
+            self.faulty = [field for one in saved for field in forms.clear_field_errors(one)]
+            self.unread = [*self.faulty, *(field for one in saved for field in forms.unstorable_fields(one))]
             if self.file_form and not self.has_file:
-                self.unread += self._typed_about_file(self.file_form)
+                self.unread += self._entered_file_fields(self.file_form)
             if not form.cleaned_data.get("name", not self.creates):
                 form.cleaned_data["name"] = UNNAMED
                 self.draft_name = ""  # two unnamed drafts do not count as having the same name
         return all(one.is_valid() for one in saved)
 
-    def _typed_about_file(self, form: BaseForm) -> list[BoundField]:
+    def _entered_file_fields(self, form: BaseForm) -> list[BoundField]:
         changed = [form[name] for name in form.changed_data]
         typed = [field for field in changed if not is_same(field.data, form.data.get(field.html_initial_name))]
         return [field for field in form if field in typed or field.html_name in self.restored]
@@ -157,7 +159,7 @@ class PageView(QuestionsView):
         if not (self.file_form and self.has_file):
             return None
         given = self.file_form.cleaned_data
-        names = [field.name for field in self._typed_about_file(self.file_form)]
+        names = [field.name for field in self._entered_file_fields(self.file_form)]
         typed = {name: given[name] for name in names if name in given}
         return typed if typed or goes_on(self.request) else None
 
@@ -170,14 +172,16 @@ class PageView(QuestionsView):
         """
         unread = {field.html_name: field.data for field in self.unread}
         if unread or self.restored:
-            keep_unread(self.request, url_for("answer", version), unread, [str(field.label) for field in self.faulty])
-        if home := paused(self.request):
+            buffer_unsaved_input(
+                self.request, url_for("answer", version), unread, [str(field.label) for field in self.faulty]
+            )
+        if home := route_after_pause(self.request):
             return home
         if lacks_answers(version):
             return url_for("answer", version)
         answered = [version, companion_of(version)]
         drafts = drafts_of(version) if self.kind is ACTIVITY else []
-        return awaited_url(draft for draft in drafts if draft not in answered) or check_url(version)
+        return open_questions_url(draft for draft in drafts if draft not in answered) or check_url(version)
 
     def page_context(self, form: BaseForm) -> dict[str, Any]:
         return {
@@ -215,7 +219,7 @@ class CreateActivityView(PageView):
         if self.kind is FILE and features.is_on("activities"):
             form.fields["activity"] = forms.activity_field(self.user)
             has_activity = not form.is_bound or any(form.data.get(name) for name in ("activity", "activities"))
-        self.ask(form, self.kind.model(), _OF_THE_ACTIVITY if has_activity else ())
+        self.ask(form, self.kind.model(), _INHERITED_FROM_ACTIVITY if has_activity else ())
         return form
 
     def perform(self, form: BaseForm) -> Version:
@@ -228,7 +232,7 @@ class CreateActivityView(PageView):
         return version
 
     def get_next_url(self, result: Version) -> str:
-        note_draft(self.request, url_for("answer", result))
+        remember_created_draft(self.request, url_for("answer", result))
         return self.following_url(result)
 
 
@@ -271,7 +275,7 @@ class AnswerView(PageView, VersionView):
         form: ProjectModelForm = super().get_form(form_class)
         self.ask(form, self.object)
         url = url_for("answer", self.object)
-        self.restored = unread_on(self.request, url).get(url, {})
+        self.restored = unsaved_input_for(self.request, url).get(url, {})
         for one in filter(None, [form, self.file_form]):
             forms.restore(one, self.restored)
         return form
@@ -279,7 +283,7 @@ class AnswerView(PageView, VersionView):
     def perform(self, form: BaseForm) -> None:
         given = form.cleaned_data
         self.call_service(values=given, file_values=self.file_values(), lock=given["lock"])
-        menu_counts.keep(self.request)
+        menu_counts.mark_no_task_completed(self.request)
 
     def get_next_url(self, result: None) -> str:
         return self.following_url(self.object)
@@ -294,7 +298,7 @@ class ResumeView(PageMixin, View):
         version = self.find(self.kind.model.objects.all())
         if not rules.may_on(request.user, f"submit_{self.kind.code}", version):
             return htmx_redirect(request, transitions.page_of(version))
-        paused_pages = unread_on(request, *(url_for("answer", draft) for draft in drafts_of(version)))
+        paused_pages = unsaved_input_for(request, *(url_for("answer", draft) for draft in drafts_of(version)))
         return htmx_redirect(
             request, next(iter(paused_pages), "") or cells.first_comment_url(version) or resume_url(version)
         )
@@ -303,7 +307,7 @@ class ResumeView(PageMixin, View):
 @require_safe
 def choose_change(request: SignedInRequest) -> HttpResponse:
     """Let the user choose which activity, file or record to change (変更する), and redirect to its change page."""
-    form = forms.SubjectForm(request.GET or None, request.user)
+    form = forms.ChooseChangeForm(request.GET or None, request.user)
     if form.is_valid():
         return redirect(form.cleaned_data["subject"])
     return render_form(request, "file_register/choose_change.html", {"form": form}, invalid=form.is_bound)

@@ -21,7 +21,7 @@ from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services.steps import required_on
 from registry.file_register.sheet_fields import FILE_FIELDS
 from registry.filing.procedure import transitions
-from registry.filing.states import UNNAMED, ActivityStatus
+from registry.filing.states import UNNAMED, FilingStatus
 
 
 @dataclass(frozen=True, eq=False)
@@ -99,10 +99,10 @@ def label_of(version: Version) -> str:
 
 def is_new(version: Version) -> bool:
     """Return whether the version is an entry's first and is not registered yet."""
-    return version.status != ActivityStatus.REGISTERED and not version.replaces_id
+    return version.status != FilingStatus.REGISTERED and not version.replaces_id
 
 
-def needed_of(version: Version) -> list[str]:
+def needed_field_names(version: Version) -> list[str]:
     """Return the names of the fields that must be filled in before the user can continue from the page of questions.
 
     A new activity also needs the fields from which its file is drafted.
@@ -113,14 +113,14 @@ def needed_of(version: Version) -> list[str]:
     return [*REQUIRED_TO_SUBMIT, *custom, *(["items", "has_sensitive", "collected_from"] if is_new(version) else [])]
 
 
-def lacks_keeping(version: Version) -> bool:
+def is_file_question_unanswered(version: Version) -> bool:
     """Return whether the version is a new activity for which nobody has answered yet whether it has a file."""
     is_unsaid = isinstance(version, ActivityVersion) and version.is_searchable is None
     return is_unsaid and is_new(version) and features.is_on("files")
 
 
 def drafts_of(version: Version) -> list[Version]:
-    return [part for part in transitions.parts_of(version) if part.status == ActivityStatus.DRAFT]
+    return [part for part in transitions.parts_of(version) if part.status == FilingStatus.DRAFT]
 
 
 def companion_of(version: Version) -> PersonalFileVersion | None:
@@ -131,21 +131,21 @@ def companion_of(version: Version) -> PersonalFileVersion | None:
 
 def lacks_answers(version: Version) -> bool:
     questions = [question for group in GROUPS[kind_of(version).code] for question in group.questions]
-    own = {name for question in questions for name in question.fields}.intersection(needed_of(version))
+    own = {name for question in questions for name in question.fields}.intersection(needed_field_names(version))
     is_open = any(getattr(version, name) in (None, "", [], UNNAMED) for name in own)
     return is_open or bool(custom_values.missing_labels(version))
 
 
-def _is_awaited(version: Version) -> bool:
+def _needs_answers(version: Version) -> bool:
     if isinstance(version, PersonalFileVersion):
         is_unseen = version.filed_with_id is not None and not (version.lock or version.replaces_id)
         return is_unseen or lacks_answers(version)
-    return lacks_answers(version) or (lacks_keeping(version) and len(transitions.parts_of(version)) == 1)
+    return lacks_answers(version) or (is_file_question_unanswered(version) and len(transitions.parts_of(version)) == 1)
 
 
-def awaited_url(drafts: Iterable[Version]) -> str:
+def open_questions_url(drafts: Iterable[Version]) -> str:
     """Return the URL of the questions of the first draft that still needs answers, or ""."""
-    return next((url_for("answer", draft) for draft in drafts if _is_awaited(draft)), "")
+    return next((url_for("answer", draft) for draft in drafts if _needs_answers(draft)), "")
 
 
 def check_url(version: Version) -> str:
@@ -160,6 +160,6 @@ def resume_url(version: Version) -> str:
     A returned draft, a change and an abolition (廃止) always open on the confirmation page (回答の確認).
     """
     drafts = [] if version.return_reason or version.replaces_id else drafts_of(version)
-    if drafts and (file := companion_of(drafts[0])) and _is_awaited(file):
+    if drafts and (file := companion_of(drafts[0])) and _needs_answers(file):
         return url_for("answer", drafts[0])
-    return awaited_url(drafts) or check_url(version)
+    return open_questions_url(drafts) or check_url(version)

@@ -9,7 +9,7 @@ from django.http import HttpResponse
 
 from nerima_core.common.municipality import localize
 from nerima_core.common.wareki import format_date
-from nerima_core.history.approvals import LAST_RETURN, Line, approval_lines, as_returned, change_reasons
+from nerima_core.history.approvals import LAST_RETURN, Line, approval_lines, change_reasons, states_at_last_return
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
 from nerima_core.organization.paper_approvals import PaperApprovalMissing, works_alone
@@ -83,7 +83,11 @@ class EntryFilingView(NumberOfferView, FilingView):
         is_review = self.object.status in HANDED_ON
         submission = self.get_submission()
         was_returned = is_review and LAST_RETURN in dict(submission)
-        returned = as_returned(parts, [transitions.action(part, "send_back") for part in parts]) if was_returned else {}
+        returned = (
+            states_at_last_return(parts, [transitions.action(part, "send_back") for part in parts])
+            if was_returned
+            else {}
+        )
         sheets = []
         comments: list[PlacedComment] = []
         for part in parts:
@@ -111,7 +115,7 @@ class EntryFilingView(NumberOfferView, FilingView):
             "parts": parts,
             "decisions": [(file, duties.judged(file, day=self.today)[0]) for file in files],
             "foreseen": foreseen(parts, self.today),
-            "ending": links_to(transitions.ending_with(lead)),
+            "ending": links_to(transitions.records_ending_with(lead)),
         }
 
 

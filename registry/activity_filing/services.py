@@ -21,12 +21,12 @@ from registry.activity_filing.facts import (
     KEEPING,
     Version,
     answers_of,
-    carried,
-    current,
-    facts_of,
+    current_versions,
     files_of,
     is_same,
     keeping_of,
+    shared_facts_of,
+    values_to_carry_over,
 )
 from registry.activity_filing.questions import QUESTIONS, companion_of, is_new, kind_of, label_of
 from registry.file_register.models import PersonalFileVersion
@@ -35,7 +35,7 @@ from registry.file_register.services.drafting import create_personal_file, edit_
 from registry.file_register.services.steps import revise_personal_file
 from registry.filing.procedure import transitions
 from registry.filing.sheets.overwrite_check import version_to_change
-from registry.filing.states import UNNAMED, ActivityStatus
+from registry.filing.states import UNNAMED, FilingStatus
 from registry.filing.timeline import timeline_of
 
 Facts = Mapping[str, Any]
@@ -43,7 +43,7 @@ Facts = Mapping[str, Any]
 
 def may_change(actor: Actor, version: Version) -> bool:
     """Whether `actor` can edit this draft, or begin a change of this registration."""
-    verb = "revise" if version.status == ActivityStatus.REGISTERED else "edit"
+    verb = "revise" if version.status == FilingStatus.REGISTERED else "edit"
     return not version.ends_on and rules.may_on(actor, f"{verb}_{kind_of(version).code}", version)
 
 
@@ -53,8 +53,8 @@ def start_file(
 ) -> PersonalFileVersion:
     """Create a file's draft, filling what `values` leaves blank from the first activity in `used_by`."""
     given = _with_kind(values)
-    for activity in current(ActivityVersion.objects.filter(activity__in=used_by[:1]), "activity_id"):
-        facts = facts_of(activity)
+    for activity in current_versions(ActivityVersion.objects.filter(activity__in=used_by[:1]), "activity_id"):
+        facts = shared_facts_of(activity)
         if activity.sensitive_label != regime.on(timezone.localdate()).sensitive_data:
             del facts["has_sensitive"]  # the activity answered under another legal definition of sensitive data
         given = facts | {name: value for name, value in given.items() if value not in ("", None)}
@@ -77,12 +77,14 @@ def answer_questions(
     If `followers` is None, an activity's are those of its files that the actor may change, and a file has none. Raises
     what `edit_activity` and `edit_personal_file` raise.
     """
-    before = facts_of(version)
+    before = shared_facts_of(version)
     if "starts_on" in values:
-        _move_change(version, values["starts_on"], actor)
+        _align_change_dates(version, values["starts_on"], actor)
     if isinstance(version, PersonalFileVersion):
         file = _save(version, values, lock, actor)
-        return _carry(file, before, facts_of(file), followers or [], f"{label_of(file)}の変更に伴う変更", actor)
+        return _carry_over(
+            file, before, shared_facts_of(file), followers or [], f"{label_of(file)}の変更に伴う変更", actor
+        )
     if followers is None:
         followers = [file for file in files_of([version.activity_id]) if may_change(actor, file)]
     former_start = version.started_on
@@ -91,11 +93,13 @@ def answer_questions(
     if sentences.get(keeping) and values.get("media", version.media) in sentences.values():
         values = {**values, "media": sentences[keeping]}
     saved = activities.edit_activity(version, values=dict(values), lock=lock, actor=actor)
-    followed = _carry(saved, before, facts_of(saved), followers, f"業務「{saved.name}」の変更に伴う変更", actor)
+    followed = _carry_over(
+        saved, before, shared_facts_of(saved), followers, f"業務「{saved.name}」の変更に伴う変更", actor
+    )
     if former_start and former_start != saved.started_on:
         _move_starts(saved, former_start, actor)
     if keeping:
-        _keep(saved, keeping, actor)
+        _apply_keeping(saved, keeping, actor)
     return followed
 
 
@@ -115,7 +119,7 @@ def answer_page(
     answer_questions(version, values=values, lock=lock, actor=actor)
     version.refresh_from_db()
     if file_values is not None and (file := companion_of(version)):
-        known = facts_of(version) | {"name": file.name}
+        known = shared_facts_of(version) | {"name": file.name}
         if file.name == UNNAMED:
             known["name"] = _file_name(version)
             file_values = {"name": "", **file_values}
@@ -167,13 +171,13 @@ def change_cell(
     version_to_change(version, lock=lock, starts_on=starts_on, read_cell=lambda read: answers_of(read, retyped))
     day = starts_on or version.valid_from
     followers = [timeline_of(one).base(one, max(day or date.min, timezone.localdate())) for one in followers]
-    before = facts_of(timeline_of(version).base(version, starts_on))
+    before = shared_facts_of(timeline_of(version).base(version, starts_on))
     if isinstance(version, PersonalFileVersion) and _is_plain_count(values, followers, starts_on):
         for file in cast(list[PersonalFileVersion], [version, *followers]):
             count_on(file.file, starts_on or timezone.localdate(), values["persons"], actor)
         return version, []
     draft = _change(version, values, reason, None, actor, starts_on)
-    return draft, _carry(draft, before, facts_of(draft), followers, reason, actor)
+    return draft, _carry_over(draft, before, shared_facts_of(draft), followers, reason, actor)
 
 
 def _is_plain_count(values: Facts, followers: Sequence[Version], day: date | None) -> bool:
@@ -186,7 +190,7 @@ def _is_plain_count(values: Facts, followers: Sequence[Version], day: date | Non
     return day is None or day <= timezone.localdate()
 
 
-def _carry(
+def _carry_over(
     source: Version, before: Facts, after: Facts, followers: Iterable[Version], reason: str, actor: Actor
 ) -> list[Version]:
     """Apply the facts that changed from `before` to `after` to the `followers` that had the old values; return their
@@ -197,7 +201,7 @@ def _carry(
     drafts = []
     lead = source if isinstance(source, ActivityVersion) else None
     for follower in followers:
-        if values := carried(follower, before, after):
+        if values := values_to_carry_over(follower, before, after):
             if "items" in values and source.has_my_number is not None:  # the same items have the same categories
                 values |= {"has_sensitive": source.has_sensitive, "has_my_number": source.has_my_number}
             if values.keys() == {"persons"} and not values["persons"]:
@@ -206,7 +210,7 @@ def _carry(
             if lead is None and isinstance(draft, ActivityVersion):
                 lead = draft
     for file in (one for one in [source, *drafts] if isinstance(one, PersonalFileVersion)):
-        if lead and file.status == ActivityStatus.DRAFT and file.replaces_id and not file.filed_with_id:
+        if lead and file.status == FilingStatus.DRAFT and file.replaces_id and not file.filed_with_id:
             file.store_as(actor, action="edit_personal_file", filed_with=lead)
     return drafts
 
@@ -215,9 +219,9 @@ def _change(
     version: Version, values: Facts, reason: str, lead: ActivityVersion | None, actor: Actor, day: date | None
 ) -> Version:
     """Save `values` to the version and return it. For a registered version, first create the draft of a change."""
-    if version.status == ActivityStatus.REGISTERED and isinstance(version, ActivityVersion):
+    if version.status == FilingStatus.REGISTERED and isinstance(version, ActivityVersion):
         version = activities.revise_activity(version, reason=reason, actor=actor, starts_on=day)
-    elif version.status == ActivityStatus.REGISTERED and isinstance(version, PersonalFileVersion):
+    elif version.status == FilingStatus.REGISTERED and isinstance(version, PersonalFileVersion):
         version = revise_personal_file(version, reason=reason, filed_with=lead, actor=actor, starts_on=day)
     return _save(version, values, version.lock, actor) if values else version
 
@@ -239,7 +243,7 @@ def _with_kind(values: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _count(file: PersonalFileVersion, text: str, actor: Actor) -> None:
-    if not text or is_same(facts_of(file)["persons"], text):
+    if not text or is_same(shared_facts_of(file)["persons"], text):
         return
     if is_new(file):
         count_on(file.file, timezone.localdate(), text, actor)
@@ -263,7 +267,7 @@ def _coming_start(activity: ActivityVersion) -> PartialDate:
     return BLANK
 
 
-def _move_change(version: Version, day: date | None, actor: Actor) -> None:
+def _align_change_dates(version: Version, day: date | None, actor: Actor) -> None:
     """Set the start date of the other changes in the version's filing to `day`, since all take effect together."""
     for part in transitions.parts_of(version):
         if part != version and part.replaces_id and may_change(actor, part):
@@ -277,7 +281,7 @@ def _move_starts(activity: ActivityVersion, former_start: PartialDate, actor: Ac
             _save(file, {"held_from": activity.started_on}, file.lock, actor)
 
 
-def _keep(activity: ActivityVersion, keeping: str, actor: Actor) -> None:
+def _apply_keeping(activity: ActivityVersion, keeping: str, actor: Actor) -> None:
     """Apply the answer on how the activity keeps its data (保有の方法) to the activity and its new files.
 
     If persons can be looked up, draft a file or update the drafted file's kind. If not, withdraw the new files.

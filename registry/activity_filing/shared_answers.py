@@ -9,11 +9,11 @@ from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from nerima_core.web.interview import Question
 from registry.activities.models import ActivityVersion
-from registry.activity_filing.facts import SHARED_FIELDS, Version, facts_of, is_same, related_to
+from registry.activity_filing.facts import SHARED_FIELDS, Version, is_same, related_to, shared_facts_of
 from registry.activity_filing.questions import FILE, QUESTIONS, is_new, kind_of, label_of
 from registry.activity_filing.services import may_change
 from registry.file_register.models import PersonalFileVersion
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 from registry.filing.timeline import timeline_of
 
 
@@ -38,12 +38,12 @@ def followers_of(version: Version, question: Question, user: User) -> list[Follo
     fact = shared_fact(version, question)
     if not fact:
         return []
-    said = facts_of(version)[fact]
+    said = shared_facts_of(version)[fact]
     day = max(version.valid_from or date.min, timezone.localdate())
     followers = []
     for other in visible_relatives(version, user):
         name = fact if kind_of(other) is FILE else SHARED_FIELDS.get(fact)
-        if name and is_same(facts_of(timeline_of(other).base(other, day))[fact], said):
+        if name and is_same(shared_facts_of(timeline_of(other).base(other, day))[fact], said):
             asked = next(field.question for field in kind_of(other).fields if field.name == name)
             label = f"{label_of(other)}の「{QUESTIONS[asked].label}」"
             followers.append(Follower(other, label, may_change(user, other), kind_of(other) is kind_of(version)))
@@ -63,7 +63,7 @@ def sharing_note(version: Version, question: Question, followers: list[Follower]
 
 
 def shared_fact(version: Version, question: Question) -> str:
-    """Return the question's key in `facts_of`, or "" if its answer is not shared with other sheets."""
+    """Return the question's key in `shared_facts_of`, or "" if its answer is not shared with other sheets."""
     if isinstance(version, ActivityVersion):
         names = SHARED_FIELDS | {"collection_method": "collected_from"}
         return next((fact for fact, name in names.items() if name in question.fields), "")
@@ -76,7 +76,7 @@ def shared_fact(version: Version, question: Question) -> str:
 def _drafted_files_note(version: Version, question: Question) -> str:
     if isinstance(version, PersonalFileVersion) or question.key not in ("start", "keeping"):
         return ""
-    files = list(version.companions.filter(status=ActivityStatus.DRAFT, replaces=None).order_by("pk"))
+    files = list(version.companions.filter(status=FilingStatus.DRAFT, replaces=None).order_by("pk"))
     if files and question.key == "keeping":
         return f"{label_of(files[0])}の種別にも反映します。保有しない場合は、作成中のファイルを取り下げます。"
     moved = [label_of(file) for file in files if version.started_on and file.held_from == version.started_on]

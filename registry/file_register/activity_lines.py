@@ -10,12 +10,12 @@ from django.utils import timezone
 
 from nerima_core.common.business_number import BusinessNumberError, parse, with_example_lazy
 from registry.activities.models import Activity, ActivityVersion
-from registry.filing.states import UNDECIDED, ActivityStatus
+from registry.filing.states import UNDECIDED, FilingStatus
 
 
 def names_of(activities: Iterable[Activity]) -> dict[int, str]:
     """The newest registered name of each business, else that of its first draft; one statement."""
-    named = Q(status=ActivityStatus.REGISTERED) | Q(replaces=None)
+    named = Q(status=FilingStatus.REGISTERED) | Q(replaces=None)
     versions = ActivityVersion.objects.filter(named, activity__in=list(activities))
     return dict(versions.order_by(F("valid_from").asc(nulls_first=True)).values_list("activity", "name"))
 
@@ -84,4 +84,4 @@ def _find_unregistered(line: str, versions: QuerySet) -> Activity | None:
 
 
 def _registered() -> Any:
-    return Activity.objects.filter(versions__status=ActivityStatus.REGISTERED).distinct()
+    return Activity.objects.filter(versions__status=FilingStatus.REGISTERED).distinct()

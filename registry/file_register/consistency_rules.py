@@ -12,7 +12,7 @@ from django.utils import timezone
 
 from nerima_core.common import regime
 from nerima_core.common.municipality import localize
-from registry.activities.consistency.dependent_rows import Leftovers
+from registry.activities.consistency.dependent_rows import LeftoverRowsRule
 from registry.activities.consistency.relation_types import Among, Implies, SensitiveItems, Within
 from registry.activities.consistency.relations import FiledRelation
 from registry.activities.consistency.rules import CHANGE, OFFICE, Inconsistency, Rule, register, remedy
@@ -53,7 +53,7 @@ class FileRule(Rule):
 
 
 @register
-class FilesOfAbolished(FileRule, Leftovers):
+class FilesOfAbolished(FileRule, LeftoverRowsRule):
     """Finds the files that are still linked to an abolished activity.
 
     The office abolishes a file that no activity uses any more. Any other file is changed by its department.

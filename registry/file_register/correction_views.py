@@ -39,5 +39,5 @@ class CorrectPersonalFileView(views.CorrectView, VersionStepView):
         )
 
     def compare(self, form: BaseForm, conflict: StaleEdit) -> list[Difference]:
-        conflicts.refuse(form, conflict)
+        conflicts.add_stale_edit_error(form, conflict)
         return reading.conflicts(form, cast(PersonalFileVersion, conflict.current))

@@ -21,7 +21,7 @@ from registry.file_register.models import (
     PublishedState,
 )
 from registry.file_register.publication import Decision, Facts, Outcome, decide
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 
 class DutyKind(models.TextChoices):
@@ -151,7 +151,7 @@ def judged(version: PersonalFileVersion, *, day: date) -> tuple[Decision, Duty |
         body=regime.Body(version.body),
     )
     decision = decide(facts)
-    is_held = version.status == ActivityStatus.REGISTERED and version.in_force(day)
+    is_held = version.status == FilingStatus.REGISTERED and version.in_force(day)
     duty = duty_of(
         decision,
         day=day,
@@ -165,7 +165,7 @@ def judged(version: PersonalFileVersion, *, day: date) -> tuple[Decision, Duty |
 
 def decision_on(file: PersonalFile, day: date) -> Decision | None:
     """掲載の要否 of a file on `day`; None while no registration is in force."""
-    registered = file.versions.as_of(day).filter(status=ActivityStatus.REGISTERED)
+    registered = file.versions.as_of(day).filter(status=FilingStatus.REGISTERED)
     version = with_facts(registered, day).order_by("-pk").first()
     return judged(version, day=day)[0] if version is not None else None
 
@@ -209,7 +209,7 @@ def _register_wanted(day: date, law: regime.FileRules) -> Case:
 
 def waiting(day: date) -> Q:
     """要対応: the rows of `with_facts` with a duty on `day`, in force or the last of a file that is held no longer."""
-    in_force = Q(status=ActivityStatus.REGISTERED) & in_force_on(day)
+    in_force = Q(status=FilingStatus.REGISTERED) & in_force_on(day)
     if regime.files_on(day) is None:
         return in_force & open_duty(day)
     held_no_more = Q(file__abolished_on__lte=day, valid_to=F("file__abolished_on"), entry_register__isnull=False)

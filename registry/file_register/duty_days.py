@@ -11,7 +11,7 @@ from registry.file_register.models import FileCount, FilePolicy, PersonalFileVer
 
 
 def with_duty_days(versions: QuerySet, day: date) -> QuerySet:
-    """Annotate a QuerySet from `duties.with_facts` with the dates that `arose_on` reads.
+    """Annotate a QuerySet from `duties.with_facts` with the dates that `duty_arose_on` reads.
 
     A further change of the file does not postpone a duty.
     """
@@ -44,7 +44,7 @@ def _counted_since(size: Q, day: date) -> Subquery:
     return Subquery(counts.filter(size, ~Exists(later_others)).order_by("day").values("day")[:1])
 
 
-def arose_on(version: PersonalFileVersion, kind: DutyKind, day: date) -> date | None:
+def duty_arose_on(version: PersonalFileVersion, kind: DutyKind, day: date) -> date | None:
     facts = vars(version)
     if kind == DutyKind.RENAME:
         days = [facts["section_ends"]]

@@ -16,7 +16,7 @@ from nerima_core.common.municipality import Municipality
 from nerima_core.common.text import name_key
 from nerima_core.history.write_context import WriteContext
 from nerima_core.organization.models import Department, Succession, Ward
-from registry.activities.entry_updates.departments import Units, cause_of, is_written_for
+from registry.activities.entry_updates.departments import Units, cause_of, matches_current_name
 from registry.activities.entry_updates.sources import Cause, CopiedFactSource, Outdated, ValueChange, register
 from registry.activities.models import ActivityTransfer
 from registry.activities.transfers.undo_log import UndoLog
@@ -24,7 +24,7 @@ from registry.file_register.defaults import COUNTERS, settings_office
 from registry.file_register.models import FilePolicy, PersonalFileVersion, PublicEntry
 from registry.file_register.services import publishing, transfers
 from registry.file_register.services.corrections import FILES
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 
 class FileSource(CopiedFactSource):
@@ -44,7 +44,7 @@ class FileSource(CopiedFactSource):
         return publishing.entry_following(identity, write)
 
 
-def _wards() -> list[tuple[datetime, Municipality]]:
+def _municipality_history() -> list[tuple[datetime, Municipality]]:
     """Return the time and the municipality's settings of each save of those settings, oldest first."""
     return [(row.history_date, row.instance.facts) for row in Ward.history.order_by("history_id")]
 
@@ -59,7 +59,7 @@ class SectionNames(FileSource):
     fields, reads, saved_in = ["section_name", "organ_name"], ["department_id"], [Department, Ward]
 
     def __init__(self) -> None:
-        self.units, self.wards = Units(), [ward for _, ward in _wards()] or [Municipality()]
+        self.units, self.wards = Units(), [ward for _, ward in _municipality_history()] or [Municipality()]
         self.days = self.units.days
         self.has_changed = self.units.has_changed or len({(ward.name, ward.kind) for ward in self.wards}) > 1
 
@@ -68,7 +68,9 @@ class SectionNames(FileSource):
         if unit is None:
             return
         organ = self.wards[-1].qualified(unit.lineage[-1].name.removesuffix("部局"))
-        is_right = not held.section_name or is_written_for(held.section_name, unit, unit.name, self.wards[-1].name)
+        is_right = not held.section_name or matches_current_name(
+            held.section_name, unit, unit.name, self.wards[-1].name
+        )
         renamed = None if is_right else self.units.cause(held.section_name, unit.pk, day, self._sections)
         if since and not (is_right or renamed):
             return
@@ -129,33 +131,33 @@ class Counters(FileSource):
         for row in (one for one in self.trail if getattr(one, name)):
             first_saves.setdefault(getattr(row, name), row.history_date)
         moments = list(first_saves.values())
-        found = _common_texts(name, moments[0]) if moments else set()
-        return found | (_common_texts(name, moments[-1], least=2) if len(moments) > 1 else set())
+        found = _majority_texts(name, moments[0]) if moments else set()
+        return found | (_majority_texts(name, moments[-1], least=2) if len(moments) > 1 else set())
 
     @staticmethod
     def _settings() -> tuple[str, set[str]]:
         """Return the request counter that the municipality's settings give a new file, and the keys of all past such
         texts.
         """
-        saves = [(moment, ward) for moment, ward in _wards() if ward.address]
+        saves = [(moment, ward) for moment, ward in _municipality_history() if ward.address]
         if not saves:
             return "", set()
         places, present = service_counter.places(), saves[-1][1]
         given = {name_key(settings_office(ward, place)) for _, ward in saves for place in {"", *places}}
         for (_, old), (moment, new) in pairwise(saves):
             if old.address != new.address:
-                typed = {text for text in _common_texts("request_office", moment) if name_key(old.address) in text}
+                typed = {text for text in _majority_texts("request_office", moment) if name_key(old.address) in text}
                 given |= {text for text in typed if name_key(present.address) not in text}
         return settings_office(present, ["", *places][-1]), given
 
 
-def _common_texts(name: str, moment: datetime, least: int = 1) -> set[str]:
+def _majority_texts(name: str, moment: datetime, least: int = 1) -> set[str]:
     """Return the normalized text that most files, and at least `least`, had in the field `name` before `moment`, as a
     set.
 
     While no setting was saved, that text served as the source, as it does for a new file.
     """
-    said = PersonalFileVersion.history.filter(history_date__lt=moment, status=ActivityStatus.REGISTERED)
+    said = PersonalFileVersion.history.filter(history_date__lt=moment, status=FilingStatus.REGISTERED)
     said = said.exclude(**{name: ""}).order_by()
     files, counts = Count("file_id", distinct=True), dict[str, int]()
     for text, count in said.values_list(name).annotate(count=files):

@@ -18,7 +18,7 @@ from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services.drafting import EDITABLE
 from registry.file_register.services.steps import required_on
 from registry.filing.checkbox_explanations import Explanation, clean_explanations
-from registry.filing.procedure.forms import add_start, answer_field
+from registry.filing.procedure.forms import add_change_date_field, answer_field
 
 _YES_NO = [("True", "含む"), ("False", "含まない")]
 _HAS = [("True", "有"), ("False", "無")]
@@ -148,7 +148,7 @@ class EditPersonalFileForm(PersonalFileForm):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields["lock"].initial = self.instance.lock
-        add_start(self, self.instance)
+        add_change_date_field(self, self.instance)
 
 
 class CreatePersonalFileForm(PersonalFileForm):

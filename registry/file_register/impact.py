@@ -24,7 +24,7 @@ from registry.activities.impact import (
 )
 from registry.activities.models import ActivityVersion
 from registry.file_register.models import FileActivity, PersonalFile, PersonalFileVersion
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 FILES = Group(
     "files",
@@ -87,7 +87,7 @@ def _file(user: User, pk: int, day: date) -> Subject:
 
 
 def _registered(day: date) -> QuerySet:
-    return PersonalFileVersion.objects.as_of(day).filter(status=ActivityStatus.REGISTERED)
+    return PersonalFileVersion.objects.as_of(day).filter(status=FilingStatus.REGISTERED)
 
 
 def _files(subject: Subject, day: date) -> QuerySet:
@@ -103,7 +103,7 @@ def _files(subject: Subject, day: date) -> QuerySet:
 
 def _is_shared(subject: Subject, day: date) -> Q:
     """Whether others use the file on `day`: a business that is not meant or, where 組織 are asked about, a holder."""
-    in_force = ActivityVersion.objects.as_of(day).filter(status=ActivityStatus.REGISTERED)
+    in_force = ActivityVersion.objects.as_of(day).filter(status=FilingStatus.REGISTERED)
     links = FileActivity.objects.filter(
         version=OuterRef("pk"), is_linked=True, activity__in=in_force.values("activity")
     )
@@ -131,9 +131,7 @@ def _links(rows: Sequence[Any], day: date) -> QuerySet:
     """The businesses that use the files on `day`, each with its name and department; one without a registration in
     force on that day uses nothing.
     """
-    in_force = ActivityVersion.objects.as_of(day).filter(
-        activity=OuterRef("activity"), status=ActivityStatus.REGISTERED
-    )
+    in_force = ActivityVersion.objects.as_of(day).filter(activity=OuterRef("activity"), status=FilingStatus.REGISTERED)
     links = FileActivity.objects.filter(version__in=[row.pk for row in rows], is_linked=True).annotate(
         business_name=Subquery(in_force.values("name")[:1]),
         section=Subquery(in_force.values("department")[:1]),

@@ -6,11 +6,11 @@ from django.db.models import QuerySet
 
 from registry.activities.links import LinkKind
 from registry.file_register.models import FileActivity, PersonalFileVersion
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 
 def _in_force(day: date) -> QuerySet:
-    versions = PersonalFileVersion.objects.as_of(day).filter(status=ActivityStatus.REGISTERED)
+    versions = PersonalFileVersion.objects.as_of(day).filter(status=FilingStatus.REGISTERED)
     return FileActivity.objects.filter(version__in=versions.values("pk"), is_linked=True)
 
 

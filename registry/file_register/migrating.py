@@ -21,7 +21,7 @@ from nerima_core.organization import rules
 from registry.file_register.kinds import WithheldPart
 from registry.file_register.models import FileActivity, FileCount, PersonalFile, PersonalFileVersion
 from registry.file_register.services.counting import COUNTED_AHEAD
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 PUBLISHED = "公表した内容です。修正する場合は変更年月日を記入して新しい版とし、その後に公表の内容を修正してください。"
 # 調査日, 本人の数, 算定方法・注記
@@ -33,7 +33,7 @@ class FileWriter(LifeWriter):
 
     version = PersonalFileVersion
     link = "file"
-    registered = ActivityStatus.REGISTERED
+    registered = FilingStatus.REGISTERED
     sample_identity = PersonalFile()
 
     def new_identity(self, life: Life) -> PersonalFile:

@@ -21,11 +21,11 @@ from registry.file_register.reading import differences, lines_beside, old_lines,
 from registry.file_register.scans import SCANS
 from registry.file_register.services.corrections import FILES
 from registry.file_register.services.renaming import names_of
-from registry.filing.plan_changes.change_menu import Option, actions_of, change_menu
-from registry.filing.procedure.entry_page import Button, EntryPage, buttons_to, in_sight
-from registry.filing.scheduled_notes import Scheduled
+from registry.filing.plan_changes.change_menu import MenuOption, change_menu, change_menu_actions
+from registry.filing.procedure.entry_page import Button, EntryPage, buttons_to, versions_visible_to
+from registry.filing.scheduled_notes import ScheduledNote
 from registry.filing.sheets.lines import SheetLine
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 _RENAME = {"rename_file_section": Button("名称を変更")}
 _PUBLIC_BUTTONS = {
@@ -40,7 +40,7 @@ def open_actions(user: User, version: PersonalFileVersion, steps: Iterable[str])
     """What the permission table allows now on `version` and on its file; one statement, none for other roles."""
     same_version = PersonalFileVersion.objects.filter(pk=OuterRef("pk"))
     same_file = PersonalFile.objects.filter(pk=OuterRef("file"))
-    rows = dict.fromkeys([*steps, *actions_of(FILES)], same_version) | dict.fromkeys(_FILE_ACTIONS, same_file)
+    rows = dict.fromkeys([*steps, *change_menu_actions(FILES)], same_version) | dict.fromkeys(_FILE_ACTIONS, same_file)
     asked = {action: found for action, found in rows.items() if rules.may(user, action)}
     if not asked:
         return set()
@@ -116,7 +116,7 @@ class FilePage(EntryPage):
         self.public_buttons = buttons_to(file.pk, _PUBLIC_BUTTONS, public)
         if "remove_file_entry" in public and not (self.duty and self.duty.kind == duties.DutyKind.REMOVE):
             removal = self.public_buttons.pop()
-            self.menu.options.append(Option("公表を終了した", removal.label, removal.url))
+            self.menu.options.append(MenuOption("公表を終了した", removal.label, removal.url))
 
     def _foresee_transfer(self, day: date, today: date) -> None:
         """A file's versions learn of a transfer only on its day, so a later 基準日 shows a copy under the new names."""
@@ -134,13 +134,13 @@ class FilePage(EntryPage):
                 self.entry.version = copy(self.shown)
                 for name, value in {"department": holder, **names_of(holder)}.items():
                     setattr(self.entry.version, name, value)
-            self.scheduled.append(Scheduled(words))
+            self.scheduled.append(ScheduledNote(words))
             return
 
 
 def _lacks_department(last: PersonalFileVersion, today: date) -> bool:
     """Whether only a renaming can give it one. A change that this person may not see is under way all the same."""
-    goes_on = last.status == ActivityStatus.REGISTERED and not (last.file.abolished_on or last.under_way)
+    goes_on = last.status == FilingStatus.REGISTERED and not (last.file.abolished_on or last.under_way)
     return goes_on and not last.department.exists_on(today)
 
 
@@ -160,7 +160,7 @@ def _prints(version: PersonalFileVersion, day: date) -> bool:
 def _business_links(version: PersonalFileVersion, today: date) -> QuerySet:
     """The businesses of a version, each with its newest name and its coming transfer."""
     named = ActivityVersion.objects.filter(
-        Q(status=ActivityStatus.REGISTERED) | Q(replaces=None), activity=OuterRef("activity")
+        Q(status=FilingStatus.REGISTERED) | Q(replaces=None), activity=OuterRef("activity")
     )
     newest = named.order_by(F("valid_from").desc(nulls_last=True)).values("name")[:1]
     links = version.activity_links.filter(is_linked=True).select_related("activity").annotate(name=Subquery(newest))
@@ -170,8 +170,8 @@ def _business_links(version: PersonalFileVersion, today: date) -> QuerySet:
 
 
 def visible_versions(user: User, file: PersonalFile) -> QuerySet:
-    """As `in_sight`, without the copies that public entries point to."""
-    return in_sight(file.versions.filter(is_published_copy=False), user).select_related("file")
+    """As `versions_visible_to`, without the copies that public entries point to."""
+    return versions_visible_to(file.versions.filter(is_published_copy=False), user).select_related("file")
 
 
 def story(user: User, file: PersonalFile) -> RecordHistory:

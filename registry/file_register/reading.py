@@ -13,7 +13,7 @@ from registry.file_register.activity_lines import as_lines
 from registry.file_register.kinds import EXCLUSIONS, FileKind, WithheldPart
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services.drafting import EDITABLE
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 # What the register holds beside the 単票.
 _BESIDE = ["held_from", "exclusions", "is_withheld", "withheld_parts", "published_items", "withholding_reason"]
@@ -54,7 +54,7 @@ def old_lines(version: PersonalFileVersion) -> list[FieldDisplay]:
 def lines_beside(version: PersonalFileVersion) -> list[FieldDisplay]:
     """Return what is filled in beside the standard items of the 単票."""
     labels = {name: str(_field(name).verbose_name) for name in _BESIDE}
-    if version.status == ActivityStatus.WITHDRAWN:
+    if version.status == FilingStatus.WITHDRAWN:
         labels["held_from"] = "届け出た保有開始日"
     found = [FieldDisplay(label, shown(name, getattr(version, name))) for name, label in labels.items()]
     found += custom_lines(version)

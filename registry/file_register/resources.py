@@ -40,7 +40,7 @@ from registry.file_register.kinds import EXCLUSION_CHOICES, FileKind, WithheldPa
 from registry.file_register.migrating import FileWriter, count_faults
 from registry.file_register.models import FileActivity, FileCount, PersonalFileVersion, PublishedState
 from registry.file_register.services.renaming import names_of
-from registry.filing.states import UNDECIDED, ActivityStatus
+from registry.filing.states import UNDECIDED, FilingStatus
 
 MARK = "移行"
 BY_ID = "#"  # before the 管理番号 of a business that has no number
@@ -281,7 +281,7 @@ class PersonalFileResource(CustomFieldsResource):
         column: Column = self.fields["activities"]
         texts = {_canonical(text) for row in dataset.dict for text in _parts(row.get(column.label))}
         ids = sorted(int(text[1:]) for text in texts if text.startswith(BY_ID) and is_number(text[1:]))
-        registered = Activity.objects.filter(versions__status=ActivityStatus.REGISTERED).distinct()
+        registered = Activity.objects.filter(versions__status=FilingStatus.REGISTERED).distinct()
         for lookup, keys in (("number__in", sorted(texts)), ("pk__in", ids)):
             for start in range(0, len(keys), 500):
                 found = registered.filter(**{lookup: keys[start : start + 500]})

@@ -11,7 +11,7 @@ from nerima_core.search.versioned import Versioned
 from registry.activities.custom_fields import values as custom_values
 from registry.activities.models import Activity, CustomField
 from registry.file_register.models import FileActivity, PersonalFile, PersonalFileVersion
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 KIND, PLACE = "file", 2
 FIELDS = [
@@ -73,7 +73,7 @@ VERSIONS = Versioned(
     kind=KIND,
     model=PersonalFileVersion,
     identity="file",
-    decided=frozenset({ActivityStatus.REGISTERED}),
+    decided=frozenset({FilingStatus.REGISTERED}),
     view="view_personalfileversion",
     fields=FIELDS,
     texts=_texts,
@@ -83,5 +83,5 @@ VERSIONS = Versioned(
     page="view_personalfile",
     related=["file", "department__parent"],
     long=["purpose", "items", "scope", "remarks"],
-    kept=Q(is_published_copy=False) & (~Q(status=ActivityStatus.WITHDRAWN) | Q(moved=False, ends_on=None)),
+    kept=Q(is_published_copy=False) & (~Q(status=FilingStatus.WITHDRAWN) | Q(moved=False, ends_on=None)),
 )

@@ -13,7 +13,7 @@ from nerima_core.organization.reassignment import Share, Way, WithActivity
 from registry.activities.models import ActivityVersion
 from registry.file_register.models import FileActivity, PersonalFileVersion
 from registry.file_register.services import transfers
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 
 def register_shares() -> None:
@@ -36,7 +36,7 @@ def register_shares() -> None:
 
 def _held(departments: Collection[int], on: date) -> QuerySet:
     """Under way, or in force on or after the day."""
-    files = PersonalFileVersion.objects.filter(department__in=departments).exclude(status=ActivityStatus.WITHDRAWN)
+    files = PersonalFileVersion.objects.filter(department__in=departments).exclude(status=FilingStatus.WITHDRAWN)
     return files.filter(Q(valid_to__isnull=True) | Q(valid_to__gt=on)).order_by("pk")
 
 
@@ -44,7 +44,7 @@ def _to_assign(departments: Collection[int], on: date) -> SafeString:
     """A file that serves none of their activities is given its new department and name afterwards."""
     activities = ActivityVersion.objects.as_of(on).filter(department__in=departments).values("activity")
     served = FileActivity.objects.filter(is_linked=True, activity__in=activities).values("version")
-    held = _held(departments, on).filter(status=ActivityStatus.REGISTERED).exclude(pk__in=served)
+    held = _held(departments, on).filter(status=FilingStatus.REGISTERED).exclude(pk__in=served)
     total = held.order_by().values("file").distinct().count()
     if not total:
         return SafeString("")

@@ -42,7 +42,7 @@ def context(values: Values, layout: Mapping[str, Any], baseline: Values | None =
     internal_rows = custom_sheets.rows([box for box in custom if not box.is_public and box.text])
     twin = form.option_row("twin", inline=True)
     after_kind = ROWS.index("kind") + 1
-    internal_cells = custom_sheets.rows([custom_sheets.marked(box) for box in custom if not box.is_public])
+    internal_cells = custom_sheets.rows([custom_sheets.with_internal_mark(box) for box in custom if not box.is_public])
     cells = [*rows[:after_kind], twin, *rows[after_kind:], *internal_cells]
     return {"sheet": form.heading(), "rows": rows, "twin": twin, "internal_rows": internal_rows, "cells": cells}
 

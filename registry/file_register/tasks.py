@@ -11,16 +11,16 @@ from nerima_core.organization import features, rules
 from nerima_core.organization.models import Role
 from nerima_core.web.tasks import Drafts, Priority, Task, TaskSource, register
 from nerima_core.web.tasks.sources import RETURNED_FIRST
-from registry.activities.entry_updates.queries import taken_care_of
+from registry.activities.entry_updates.queries import ids_covered_by_updates
 from registry.file_register import duties
 from registry.file_register.duties import Duty, DutyKind
-from registry.file_register.duty_days import arose_on, with_duty_days
+from registry.file_register.duty_days import duty_arose_on, with_duty_days
 from registry.file_register.entry_update_sources import SectionNames, TransferredNames
 from registry.file_register.models import FileActivity, PersonalFileVersion
 from registry.file_register.publication import Outcome
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
-Owed = tuple[PersonalFileVersion, Duty]
+FileDuty = tuple[PersonalFileVersion, Duty]
 
 
 class Files(TaskSource):
@@ -57,26 +57,26 @@ class FileDuties(Files):
         """
         return duties.with_facts(self.queryset.all(), self.day).filter(duties.waiting(self.day))
 
-    def read(self, rows: QuerySet) -> list[Owed]:
+    def read(self, rows: QuerySet) -> list[FileDuty]:
         versions = super().read(with_duty_days(rows, self.day))
         owed = [(version, duty) for version in versions if (duty := duties.judged(version, day=self.day)[1])]
         # Drop the duties that an entry update covers: all entries outdated by one cause are a single task of the
         # office.
         for kind, source in ((DutyKind.RENAME, SectionNames), (DutyKind.CORRECT, TransferredNames)):
             if any(duty.kind == kind for _, duty in owed):
-                together = taken_care_of(self.day, [source])
+                together = ids_covered_by_updates(self.day, [source])
                 owed = [(one, duty) for one, duty in owed if duty.kind != kind or one.file_id not in together]
         return owed
 
-    def is_pressing(self, item: Owed) -> bool:
+    def is_pressing(self, item: FileDuty) -> bool:
         return rules.may(self.user, item[1].kind.value)
 
-    def task(self, row: Owed) -> Task:
+    def task(self, row: FileDuty) -> Task:
         version, duty = row
         detail = f"{version.department.name}　{duty.words}"
         label, pk = duty.kind.label, version.pk if duty.kind == DutyKind.RENAME else version.file_id
         step = {"verb": f"ファイル簿の{label}を行う", "button": label, "step_url": reverse(duty.kind.value, args=[pk])}
-        since = arose_on(version, duty.kind, self.day)
+        since = duty_arose_on(version, duty.kind, self.day)
         return self.line(version, detail=detail, state=("submitted", label), since=since, **step)
 
 
@@ -88,13 +88,13 @@ class FileDutiesOfTheOffice(FileDuties):
     counted_in = None
     list_url = ""
 
-    def is_pressing(self, item: Owed) -> bool:
+    def is_pressing(self, item: FileDuty) -> bool:
         return not super().is_pressing(item)
 
-    def task(self, row: Owed) -> Task:
+    def task(self, row: FileDuty) -> Task:
         version, duty = row
         detail = f"{localize('情報公開課が個人情報ファイル簿の')}{duty.kind.label}を行います。"
-        since = arose_on(version, duty.kind, self.day)
+        since = duty_arose_on(version, duty.kind, self.day)
         return self.line(version, detail=detail, state=("accepted", f"{duty.kind.label}待ち"), since=since)
 
 
@@ -158,7 +158,7 @@ class FilesToApprove(FiledFiles):
     form = "approve_personal_file"
     assumed_days = 7
     actions, can_return, end_verb = ("approve_personal_file",), True, "ファイルの廃止を承認する"
-    list_url = reverse_lazy("personal_file_list", query={"state": ActivityStatus.AWAITING_HEAD})
+    list_url = reverse_lazy("personal_file_list", query={"state": FilingStatus.AWAITING_HEAD})
 
 
 @register
@@ -167,7 +167,7 @@ class FilesToRegister(FiledFiles):
     priority = Priority.REVIEW
     verb, button, form, assumed_days = "ファイルを審査する", "審査", "register_personal_file", 14
     actions, can_return, end_verb = ("register_personal_file",), True, "ファイルの廃止を審査する"
-    list_url = reverse_lazy("personal_file_list", query={"state": ActivityStatus.SUBMITTED})
+    list_url = reverse_lazy("personal_file_list", query={"state": FilingStatus.SUBMITTED})
 
 
 @register
@@ -175,4 +175,4 @@ class FileDrafts(FiledFiles, Drafts):
     code, title, order = "file_drafts", "作成中の個人情報ファイル", 93
     verb, button, form = "ファイルを作成して提出する", "再開", "resume_personal_file"
     actions = ("submit_personal_file",)
-    list_url = reverse_lazy("personal_file_list", query={"state": ActivityStatus.DRAFT})
+    list_url = reverse_lazy("personal_file_list", query={"state": FilingStatus.DRAFT})

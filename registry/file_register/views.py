@@ -12,7 +12,7 @@ from django.utils.functional import cached_property
 from django.utils.html import format_html
 from django.utils.safestring import SafeString
 
-from nerima_core.common.limits import holds_overlong_text
+from nerima_core.common.limits import has_overlong_text
 from nerima_core.common.paging import ListPage, page_of
 from nerima_core.common.templatetags.ui import chip
 from nerima_core.common.templatetags.wording import wareki_plain
@@ -25,7 +25,7 @@ from nerima_core.web.columns import ASCENDING, NUMBER, Column, ColumnKind, field
 from nerima_core.web.filters import OWN, ChipFilter, LinkFilter, SearchFilter, count_each
 from nerima_core.web.routes import link_to
 from nerima_core.web.sheets import sheet_pdf
-from nerima_core.web.version_columns import found_by_old, state_chips, state_text
+from nerima_core.web.version_columns import old_text_match_html, state_chips, state_text
 from nerima_core.web.word import sheet_word
 from registry.activities.consistency.queries import marks
 from registry.activities.custom_fields.lists import with_custom_columns
@@ -36,7 +36,7 @@ from registry.file_register.models import PersonalFile, PersonalFileVersion
 from registry.file_register.search import VERSIONS
 from registry.filing.procedure.list_states import STATES, USUAL_STATE, state_conditions
 from registry.filing.scheduled_lists import COMING, RegisterListView
-from registry.filing.states import UNDECIDED, ActivityStatus
+from registry.filing.states import UNDECIDED, FilingStatus
 
 # With what every page of a version names.
 VERSION_ROWS = PersonalFileVersion.objects.select_related("file", "department__parent", "replaces")
@@ -68,7 +68,7 @@ class PersonalFileListView(RegisterListView):
     columns = [
         Column(
             "個人情報ファイルの名称", "version.name", link=link_to("view_personalfile", "version.file_id"),
-            below=lambda row: found_by_old(row.old), expression="name",
+            below=lambda row: old_text_match_html(row.old), expression="name",
         ),
         Column(
             "所管課", "version.holder_name", tooltip="version.holder_full_name", heading=ASCENDING,
@@ -113,11 +113,11 @@ class PersonalFileListView(RegisterListView):
 
     def filter_queryset(self, rows: QuerySet) -> QuerySet:
         """State and duty last: their chips count the rows that the other filters leave."""
-        newer = PersonalFileVersion.objects.filter(replaces=OuterRef("pk")).exclude(status=ActivityStatus.WITHDRAWN)
+        newer = PersonalFileVersion.objects.filter(replaces=OuterRef("pk")).exclude(status=FilingStatus.WITHDRAWN)
         rows = duties.with_facts(rows.annotate(has_newer=Exists(newer)), self.day)
         self.found = self.apply_filters(rows, without=("state", "duty"))
         states = state_conditions(self.day, abolished=Q(file__abolished_on__lte=self.day, has_newer=False))
-        states[ActivityStatus.WITHDRAWN] &= Q(is_published_copy=False)
+        states[FilingStatus.WITHDRAWN] &= Q(is_published_copy=False)
         self.conditions = {("state", code): one for code, one in states.items()}
         self.conditions["duty", "1"] = duties.waiting(self.day)  # also of a file that is held no longer
         self.shown = ("duty", "1") if "duty" in self.values else ("state", self.values.get("state", USUAL_STATE))
@@ -162,7 +162,7 @@ class PersonalFileListView(RegisterListView):
         return f"{self.state} {page.total:,}件"
 
     def get_empty(self) -> dict[str, str]:
-        return self.nothing_on_the_day("条件に該当する個人情報ファイルはありません")
+        return self.empty_message_for_day("条件に該当する個人情報ファイルはありません")
 
 
 def view_personalfile(request: HttpRequest, pk: int) -> HttpResponse:
@@ -179,7 +179,7 @@ def print_file_entry(request: HttpRequest, pk: int) -> HttpResponse:
     version = rules.find(VERSION_ROWS, request.user, "print_file_entry", pk=pk)
     if not sheets.has_sheet(version):
         raise DomainError(_NO_SHEET)
-    if holds_overlong_text(version):
+    if has_overlong_text(version):
         return print_as_job(request, sheets.BATCH, [pk], back=version.get_absolute_url())
     return sheet_pdf(request, sheets.CODE, version, f"{sheets.CODE}-{version.pk}")
 

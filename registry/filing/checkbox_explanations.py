@@ -23,10 +23,15 @@ class Explanation:
 
     def ticked(self, row: Model) -> set[tuple[str, object]]:
         """Return the (field name, value) pairs that are checked in `row` and call for the explanatory text."""
-        return {(name, value) for name, codes in self.boxes.items() for value in _ticks(row, name) if value in codes}
+        return {
+            (name, value)
+            for name, codes in self.boxes.items()
+            for value in _checked_values(row, name)
+            if value in codes
+        }
 
 
-def _ticks(row: Model, name: str) -> set[object]:
+def _checked_values(row: Model, name: str) -> set[object]:
     value = getattr(row, name)
     return set(value) if isinstance(value, list) else {value}
 
@@ -59,7 +64,9 @@ def clean_explanations(form: forms.ModelForm, explanations: Iterable[Explanation
         entered = copy(stored)
         for boxes in explanation.boxes.keys() & given.keys():
             setattr(entered, boxes, given[boxes])
-        is_untouched = all(_ticks(stored, boxes) == _ticks(entered, boxes) for boxes in explanation.boxes)
+        is_untouched = all(
+            _checked_values(stored, boxes) == _checked_values(entered, boxes) for boxes in explanation.boxes
+        )
         if is_untouched and getattr(stored, name):
             continue
         is_old = given[name] == getattr(stored, name) and not was_emptied
@@ -72,10 +79,10 @@ def clean_explanations(form: forms.ModelForm, explanations: Iterable[Explanation
                 name, f"「{field.label}」は、選択した内容には使わない欄です。空欄にするか、選択を見直してください。"
             )
         elif is_old and before and before != now:
-            _ask_anew(form, field)
+            _require_reentry(form, field)
 
 
-def _ask_anew(form: forms.ModelForm, field: forms.BoundField) -> None:
+def _require_reentry(form: forms.ModelForm, field: forms.BoundField) -> None:
     old = form.cleaned_data[field.name]
     data = form.data.copy()  # type: ignore[attr-defined]
     data[field.html_name] = ""

@@ -14,7 +14,7 @@ class Labelled(Protocol):
     def label(self) -> str: ...
 
 
-class Scheduled(NamedTuple):
+class ScheduledNote(NamedTuple):
     """A note about a scheduled change or abolition, with an optional link to the version that it mentions."""
 
     words: str
@@ -28,7 +28,7 @@ def version_name(version: VersionModel) -> str:
     return f"「{version}」の{when}の版"
 
 
-def on_its_day(version: VersionModel) -> str:
+def as_of_start_url(version: VersionModel) -> str:
     """Return the relative URL that shows the version on its entry's page, with its first day as the as-of date
     (基準日).
     """
@@ -41,8 +41,8 @@ def scheduled_changes[Version: VersionModel](
     today: date,
     *,
     differences: Callable[[Version, Version], Iterable[Labelled]],
-    url_of: Callable[[Version], str] = on_its_day,
-) -> list[Scheduled]:
+    url_of: Callable[[Version], str] = as_of_start_url,
+) -> list[ScheduledNote]:
     """Return the notes on future changes for the page that displays the version `shown`.
 
     `differences` gives the fields in which two versions differ.
@@ -56,19 +56,21 @@ def scheduled_changes[Version: VersionModel](
     if shown.valid_from > today:
         words = f"表示している内容は、{format_date(shown.valid_from)}から効力が生じます。"
         present = next((one for one in versions if one.in_force(today)), None)
-        found.append(Scheduled(words, url_of(present), "現在の内容を表示") if present else Scheduled(words))
+        found.append(ScheduledNote(words, url_of(present), "現在の内容を表示") if present else ScheduledNote(words))
     starts = {one.valid_from: one for one in versions if one.valid_from and one.valid_from != one.valid_to}
     for earlier, day in pairwise(sorted(starts)):
         if day > max(today, shown.valid_from):
             labels = "、".join(one.label for one in differences(starts[earlier], starts[day])) or "内容"
             words = f"{format_date(day)}から、{labels}が変わります。表示しているのは、変更前の内容です。"
-            found.append(Scheduled(words, url_of(starts[day]), f"{format_date(day)}からの内容を表示"))
+            found.append(ScheduledNote(words, url_of(starts[day]), f"{format_date(day)}からの内容を表示"))
     return found
 
 
-def scheduled_abolition(on: date | None, today: date) -> list[Scheduled]:
+def scheduled_abolition(on: date | None, today: date) -> list[ScheduledNote]:
     """Return a note about the abolition if it is after `today`, or else `[]`.
 
     `on` is the first day no longer in force.
     """
-    return [Scheduled(f"廃止が登録されています。{format_date(on)}から効力を失います。")] if on and on > today else []
+    return (
+        [ScheduledNote(f"廃止が登録されています。{format_date(on)}から効力を失います。")] if on and on > today else []
+    )

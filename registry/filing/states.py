@@ -3,7 +3,7 @@
 from django.db import models
 
 
-class ActivityStatus(models.TextChoices):
+class FilingStatus(models.TextChoices):
     """The state of a filing on its route from the clerk to the office."""
 
     DRAFT = "draft", "下書き"
@@ -13,6 +13,6 @@ class ActivityStatus(models.TextChoices):
     WITHDRAWN = "withdrawn", "取下げ"
 
 
-HANDED_ON = [ActivityStatus.AWAITING_HEAD, ActivityStatus.SUBMITTED]
+HANDED_ON = [FilingStatus.AWAITING_HEAD, FilingStatus.SUBMITTED]
 UNNAMED = "（名称未入力）"  # shown in lists for a draft that was paused without a name
-UNDECIDED = [ActivityStatus.DRAFT, *HANDED_ON]
+UNDECIDED = [FilingStatus.DRAFT, *HANDED_ON]

@@ -31,12 +31,12 @@ class RecordsConfig(AppConfig):
         from registry.records.planning.services.activity_transfers import follow_split, follow_transfer
         from registry.records.planning.services.activity_undos import register_effects
         from registry.records.planning.services.linking import link_registered, number_sheets
-        from registry.records.proposals.services.notifications import notify_of_business_name
+        from registry.records.proposals.services.notifications import notify_of_activity_name
         from registry.records.proposals.upgrading import STORE_APPROVAL_DAY
         from registry.records.register.impact import register_impact
         from registry.records.register.links import register_links
         from registry.records.register.services import department_changes
-        from registry.records.register.services.timelines import Sheets
+        from registry.records.register.services.timelines import RecordTimeline
         from registry.records.search import register_documents
         from registry.records.shares import register_shares
         from registry.records.sheets.kinds import KINDS
@@ -46,7 +46,7 @@ class RecordsConfig(AppConfig):
 
         for kind in KINDS.values():
             register_kind(kind.code, kind.model, kind.related)
-            TIMELINES[kind.identity] = Sheets(kind)
+            TIMELINES[kind.identity] = RecordTimeline(kind)
         register_sheets()
         sheets.register(PAPER_SHEET)
         sheets.register(CHECKLIST_SHEET)
@@ -62,7 +62,7 @@ class RecordsConfig(AppConfig):
         RECORD_CHOICES.append(record_choices)
         register_effects()
         activity_registered.connect(link_registered)
-        activity_registered.connect(notify_of_business_name)
+        activity_registered.connect(notify_of_activity_name)
         activity_numbered.connect(number_sheets)
         activity_registered.connect(follow_registered)  # after the sheets are linked
         activity_moved.connect(follow_transfer)

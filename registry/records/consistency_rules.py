@@ -12,8 +12,16 @@ from django.utils import timezone
 
 from nerima_core.common.wareki import format_date
 from nerima_core.history.fact_snapshots import REFRESH, summary
-from registry.activities.consistency.dependent_rows import Leftovers
-from registry.activities.consistency.rules import CHANGE, Inconsistency, Remedy, Rule, lasts, register, remedy
+from registry.activities.consistency.dependent_rows import LeftoverRowsRule
+from registry.activities.consistency.rules import (
+    CHANGE,
+    Inconsistency,
+    Remedy,
+    Rule,
+    is_in_force_on_or_after,
+    register,
+    remedy,
+)
 from registry.activities.models import ActivityVersion
 from registry.file_register.models import FileActivity, PersonalFile
 from registry.filing.procedure.undo_effects import named
@@ -21,12 +29,12 @@ from registry.records.contracts import yearly_contracts
 from registry.records.models import OutsourcingVersion, Proposal, RecordVersion
 from registry.records.models.outsourcings import Renewal
 from registry.records.models.record_versions import end_in_effect, under_way
-from registry.records.partners.names import PartnerBook, partner_key
-from registry.records.partners.periods import company_periods, period_with
+from registry.records.partners.names import PartnerIndex, partner_key
+from registry.records.partners.periods import company_periods, period_containing
 from registry.records.planning.recipient_lists import is_listed, is_made_once
 from registry.records.register import facts
-from registry.records.register.current_names import business_fields, names_of, with_successors
-from registry.records.register.fact_filters import may_differ
+from registry.records.register.current_names import activity_link_fields, names_of, with_successors
+from registry.records.register.fact_filters import may_be_outdated
 from registry.records.register.services.revisions import START_FIELDS
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
 from registry.records.sheets.regimes import CRITERIA_CLOSED
@@ -72,7 +80,7 @@ class RecordRule(Rule):
         """
         return Q(~Exists(self.followers().filter(end_in_effect(), proposal__form_date__lte=day)))
 
-    def offer_change(self, misfit: Inconsistency, *more: Remedy, ends_on: date | None = None) -> Inconsistency:
+    def add_change_remedies(self, misfit: Inconsistency, *more: Remedy, ends_on: date | None = None) -> Inconsistency:
         """Add links for ending or changing the record to the inconsistency, and return the inconsistency.
 
         If a change or an end is already under way, say so instead, because a record can have only one at a time.
@@ -90,7 +98,7 @@ class RecordRule(Rule):
         return misfit
 
 
-def _not_over(day: date) -> Q:
+def _in_force_on_or_after(day: date) -> Q:
     """Return a filter for versions that are in force on `day` or later."""
     return Q(valid_from__isnull=False, is_superseded=False) & (Q(valid_to=None) | Q(valid_to__gt=day))
 
@@ -100,7 +108,7 @@ def _is_inherited(misfit: Inconsistency) -> bool:
     return bool(migrated_on and misfit.since and misfit.since < migrated_on)
 
 
-class RecordsOfAbolished(RecordRule, Leftovers):
+class RecordsOfAbolished(RecordRule, LeftoverRowsRule):
     field, advice = "activity", "記録票の終了または変更が必要です。"
 
     def __init__(self, kind: RecordKind) -> None:
@@ -109,11 +117,11 @@ class RecordsOfAbolished(RecordRule, Leftovers):
         self.columns = [*RecordRule.columns, self.field]
 
     def hanging_on(self, activities: Any, day: date) -> QuerySet:
-        rows: QuerySet = self.model.objects.filter(_not_over(day), Q((f"{self.field}__in", activities)))
+        rows: QuerySet = self.model.objects.filter(_in_force_on_or_after(day), Q((f"{self.field}__in", activities)))
         return rows
 
     def may_apply(self, row: Any, day: date) -> bool:
-        return lasts(row, day) and row.serializable_value(self.field) is not None
+        return is_in_force_on_or_after(row, day) and row.serializable_value(self.field) is not None
 
     def rows(self, day: date) -> QuerySet:
         distant_end = Exists(self.followers().filter(end_in_effect(), ends_on__gt=day + self.notice))
@@ -122,9 +130,9 @@ class RecordsOfAbolished(RecordRule, Leftovers):
     def read(self, rows: QuerySet) -> QuerySet:
         return super().read(rows).annotate(is_ending=Exists(self.followers().filter(end_in_effect())))
 
-    def offer_change(self, misfit: Inconsistency, *more: Remedy, ends_on: date | None = None) -> Inconsistency:
+    def add_change_remedies(self, misfit: Inconsistency, *more: Remedy, ends_on: date | None = None) -> Inconsistency:
         if not misfit.row.is_ending:
-            return super().offer_change(misfit, *more, ends_on=ends_on)
+            return super().add_change_remedies(misfit, *more, ends_on=ends_on)
         last = format_date(misfit.row.last_day)
         misfit.words += (
             f"登録済みの終了の日は{last}です。早める場合は、記録票の「変更する」から日付を変更してください。"
@@ -135,7 +143,7 @@ class RecordsOfAbolished(RecordRule, Leftovers):
         return [(row.pk, row.serializable_value(self.field)) for row in rows]
 
     def leftover(self, misfit: Inconsistency, abolished: ActivityVersion) -> None:
-        self.offer_change(misfit, remedy("終了の案件を一括作成", "end_activity_records", abolished))
+        self.add_change_remedies(misfit, remedy("終了の案件を一括作成", "end_activity_records", abolished))
 
 
 for _kind in KINDS.values():
@@ -155,14 +163,14 @@ class UsesOfAbolished(RecordsOfAbolished):
         self.code = "abolished-provider"
 
     def leftover(self, misfit: Inconsistency, abolished: ActivityVersion) -> None:
-        self.offer_change(misfit)
+        self.add_change_remedies(misfit)
 
 
 register(UsesOfAbolished)
 
 
 @register
-class ProposalsOfAbolished(Leftovers):
+class ProposalsOfAbolished(LeftoverRowsRule):
     """A rule that finds undecided proposals with a pending sheet that names an abolished activity.
 
     Sheets that have taken effect are checked by `RecordsOfAbolished`.
@@ -193,7 +201,7 @@ class ProposalsOfAbolished(Leftovers):
         for kind in KINDS.values():
             model: Any = kind.model
             sheets = model.objects.filter(under_way(), ends_on=None, is_called_off=False).order_by()
-            yield from ((sheets, field) for field in business_fields(kind))
+            yield from ((sheets, field) for field in activity_link_fields(kind))
 
 
 class MissingCertificates(RecordRule):
@@ -228,7 +236,7 @@ class MissingCertificates(RecordRule):
         periods = company_periods(row.outsourcing_id for row in rows)
         undecided = yearly_contracts.undecided(rows, day)
         for row in rows:
-            period = period_with(periods.get(row.outsourcing_id, []), row.pk)
+            period = period_containing(periods.get(row.outsourcing_id, []), row.pk)
             if row.pk in undecided or (period and period.latest != row):
                 continue
             words = (
@@ -257,7 +265,7 @@ class MissingCertificates(RecordRule):
 register(MissingCertificates, OUTSOURCING)
 
 
-def partner_names(record: Any, book: PartnerBook) -> list[str]:
+def partner_names(record: Any, book: PartnerIndex) -> list[str]:
     """Return all current and former names of the record's partner and of its successors."""
     partner = book.by_pk.get(record.partner_id) or book.find(record.partner_name)
     return [record.partner_name, *(name for one in with_successors(partner, book) for name in names_of(one))]
@@ -270,7 +278,7 @@ class ExpiredContracts(RecordRule):
     columns = [*RecordRule.columns, "contract_to"]
 
     def may_apply(self, row: OutsourcingVersion, day: date) -> bool:
-        return lasts(row, day) and (row.contract_to.end or date.max) < day
+        return is_in_force_on_or_after(row, day) and (row.contract_to.end or date.max) < day
 
     def rows(self, day: date) -> QuerySet:
         over = Q(contract_to__end__lt=day.isoformat()) & ~Q(contract_to__end="")
@@ -288,7 +296,7 @@ class ExpiredContracts(RecordRule):
                     "契約を延長した場合は、変更の案件または正誤で、契約期間を修正してください。"
                 )
                 more = [remedy("正誤を登録", "correct_record", row, self.kind)]
-            yield self.offer_change(Inconsistency(self, row, words, [last], last + timedelta(days=1)), *more)
+            yield self.add_change_remedies(Inconsistency(self, row, words, [last], last + timedelta(days=1)), *more)
 
 
 register(ExpiredContracts, OUTSOURCING)
@@ -308,10 +316,10 @@ class PendingRenewals(RecordRule):
 
     def rows(self, day: date) -> QuerySet:
         expired = ExpiredContracts(self.kind).rows(day).filter(pk=OuterRef("pk"))
-        return yearly_contracts.pending(day).filter(~Exists(expired))
+        return yearly_contracts.pending_renewals(day).filter(~Exists(expired))
 
     def misfits(self, rows: Sequence[OutsourcingVersion], day: date) -> Iterator[Inconsistency]:
-        for contract in yearly_contracts.with_last_days(rows, day):
+        for contract in yearly_contracts.expiring_contracts(rows, day):
             row, last, is_over = contract.record, contract.last_day, contract.last_day < day
             words = f"契約期間が{format_date(last)}に満了{'しました' if is_over else 'します'}。"
             misfit = Inconsistency(self, row, words, [last, is_over], last + timedelta(days=1))
@@ -344,7 +352,7 @@ class ChangedFacts(RecordRule):
         self.code, self.audited_in = f"facts-{kind.code}", AUDITED_IN[kind.code]
 
     def may_apply(self, row: RecordVersion, day: date) -> bool:
-        return row.valid_from is None or (lasts(row, day) and row.route != Route.MIGRATION)
+        return row.valid_from is None or (is_in_force_on_or_after(row, day) and row.route != Route.MIGRATION)
 
     def rows(self, day: date) -> QuerySet:
         created = self.model.history.filter(id=OuterRef("pk"), history_type="+")
@@ -355,8 +363,8 @@ class ChangedFacts(RecordRule):
         for name in sorted({*START_FIELDS, "linked_on"}.intersection(self.kind.editable)):
             recent |= Q((f"{name}__start__gt", (day - facts.RECENT).isoformat()))
         undecided = Q(recent, status__in=UNDECIDED, valid_from=None, ends_on=None, is_called_off=False)
-        approved = _not_over(day) & ~Q(status=Status.MIGRATED) & Q(ahead) & self.not_ended(day)
-        rows: QuerySet = self.model.objects.filter(undecided | approved, may_differ(self.kind))
+        approved = _in_force_on_or_after(day) & ~Q(status=Status.MIGRATED) & Q(ahead) & self.not_ended(day)
+        rows: QuerySet = self.model.objects.filter(undecided | approved, may_be_outdated(self.kind))
         return rows
 
     def pages(self) -> Mapping[type[Model], str]:
@@ -375,7 +383,7 @@ class ChangedFacts(RecordRule):
                 misfit.words += f"{format_date(row.valid_from)}に効力が生じる前に、「{REFRESH}」を押してください。"
             else:
                 misfit.words += "作成時の内容のまま効力が生じました。変更の案件または正誤で修正してください。"
-                self.offer_change(misfit, remedy("正誤を登録", "correct_record", row, self.kind))
+                self.add_change_remedies(misfit, remedy("正誤を登録", "correct_record", row, self.kind))
             yield misfit
 
 
@@ -393,7 +401,7 @@ class UnlistedRecipients(RecordRule):
     is_legal_duty = True
 
     def may_apply(self, row: RecordVersion, day: date) -> bool:
-        return row.valid_from is None or lasts(row, day)
+        return row.valid_from is None or is_in_force_on_or_after(row, day)
 
     def rows(self, day: date) -> QuerySet:
         links = self._links(day).filter(activity=OuterRef("activity"))
@@ -402,7 +410,9 @@ class UnlistedRecipients(RecordRule):
         listing = links.alias(names=Concat(comma, "version__recipients", comma, output_field=TextField()))
         listing = listing.filter(names__contains=Concat(comma, OuterRef("partner_name"), comma))
         rows: QuerySet = self.model.objects.filter(
-            _not_over(day) | Q(under_way(), ends_on=None, is_called_off=False), Exists(links), self.not_ended(day)
+            _in_force_on_or_after(day) | Q(under_way(), ends_on=None, is_called_off=False),
+            Exists(links),
+            self.not_ended(day),
         )
         return rows.filter(~Exists(listing)).exclude(partner_name="")
 
@@ -419,7 +429,7 @@ class UnlistedRecipients(RecordRule):
         )
 
     def misfits(self, rows: Sequence[Any], day: date) -> Iterator[Inconsistency]:
-        book, files = PartnerBook(), defaultdict(list)
+        book, files = PartnerIndex(), defaultdict(list)
         links = self._links(day).filter(activity__in={row.activity_id for row in rows})
         for link in links.select_related("version__file").order_by("version__file"):
             files[link.activity_id].append(link.version)

@@ -165,7 +165,7 @@ def _number(version: RecordVersion) -> str:
 
 def _of_activities(kind: RecordKind, activities: Collection[int]) -> set[int]:
     """The records of businesses whose number may have come, or whose name may have changed."""
-    return set(current_names.naming_businesses(kind, activities).order_by().values_list(kind.identity, flat=True))
+    return set(current_names.records_with_activities(kind, activities).order_by().values_list(kind.identity, flat=True))
 
 
 def _of_partners(kind: RecordKind, rows: Sequence[Partner]) -> set[int]:
@@ -173,7 +173,7 @@ def _of_partners(kind: RecordKind, rows: Sequence[Partner]) -> set[int]:
     changed = [row for row in rows if row.lock or row.former_names]
     if not changed or kind is OUT_OF_PURPOSE:
         return set()
-    versions = current_names.naming_partners(kind, current_names.with_predecessors(changed))
+    versions = current_names.records_with_partners(kind, current_names.with_predecessors(changed))
     return set(versions.order_by().values_list(kind.identity, flat=True))
 
 

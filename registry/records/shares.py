@@ -35,7 +35,7 @@ def register_shares() -> None:
             _open_proposals,
             "view_proposal",
             needs_successor=True,
-            with_activity=WithActivity(transfers.proposals_of, transfers.move_proposal, transfers.carries_another),
+            with_activity=WithActivity(transfers.proposals_of, transfers.move_proposal, transfers.has_other_activity),
         ),
         _share("department", "決定または報告の済んだ案件", _settled_proposals, "view_proposal"),
         _share("transferred_to", "業務とともに移管された案件", _transferred_proposals, "view_proposal"),
@@ -139,4 +139,4 @@ def _drafts(people: Collection[int], departments: Collection[int]) -> QuerySet:
 
 def _buffers(people: Collection[int], departments: Collection[int]) -> QuerySet:
     """What was typed and not saved; a buffer does not know its department, so all of the person's count."""
-    return form_buffers.of_sheets(people)
+    return form_buffers.sheet_buffers(people)

@@ -47,7 +47,7 @@ def encrypt_buffers() -> None:
     """Move the unencrypted text that releases up to 1.0.0 autosaved into encrypted buffers. Raises WrongKeys."""
     if not EditBuffer.objects.exists():
         return
-    keys.require_fitting()
+    keys.require_matching_keys()
     for old in EditBuffer.objects.all():
         if not form_buffers.find(BufferKind.SHEET, [old.user_id], [old.target]):  # an existing buffer is newer
             fields = {"lock": [str(old.base_lock)]} | old.data

@@ -84,7 +84,7 @@ def test_a_wrong_placeholder_is_named_with_the_way_out(code, path):
         "｛ward}",
     ]
     for text in wrong:
-        found = layout_validation.faults_of(layout_parts.with_texts(layout, {path: f"前{text}後"}))
+        found = layout_validation.layout_errors(layout_parts.with_texts(layout, {path: f"前{text}後"}))
         assert list(found) == [path], text
         assert found[path].endswith("ください。")
 
@@ -92,11 +92,11 @@ def test_a_wrong_placeholder_is_named_with_the_way_out(code, path):
 def test_a_placeholder_of_another_part_is_taken_only_where_it_is_filled_in():
     layout = current("incident-table").as_mapping()
     assert "この欄では使えません" in str(
-        layout_validation.faults_of(layout_parts.with_texts(layout, {("wording", "phrases", "month"): "{year}"}))
+        layout_validation.layout_errors(layout_parts.with_texts(layout, {("wording", "phrases", "month"): "{year}"}))
     )
     layout = current("annual-report").as_mapping()
     assert (
-        layout_validation.faults_of(layout_parts.with_texts(layout, {("wording", "phrases", "lead"): "{請求件数}"}))
+        layout_validation.layout_errors(layout_parts.with_texts(layout, {("wording", "phrases", "lead"): "{請求件数}"}))
         == {}
     )
 
@@ -125,7 +125,7 @@ def test_a_letter_takes_a_placeholder_only_where_it_is_filled_or_its_line_may_be
         ("letter-texts", execution, items.replace("送付　準備に要する日数", "送付"), False),
         ("letter-texts", execution, items.replace("{hall}", "本庁舎"), True),
     ]:
-        found = layout_validation.faults_of_parts(layout_parts.with_texts(current(code).as_mapping(), {path: text}))
+        found = layout_validation.part_errors(layout_parts.with_texts(current(code).as_mapping(), {path: text}))
         assert list(found) == ([] if is_taken else [path]), text
     listed = dict(office.get(page("letter-extension")).context["form"].places())
     assert ("{reason}" in listed, "省略" in listed["{principal}"], "省略" in listed["{due}"]) == (False, True, False)
@@ -134,7 +134,7 @@ def test_a_letter_takes_a_placeholder_only_where_it_is_filled_or_its_line_may_be
 def test_each_default_text_of_a_letter_may_be_edited_with_its_placeholders():
     for seed in (one for one in read_seeds() if one["code"].startswith("letter-")):
         texts = {path: f"{text}。" for path, text in layout_parts.texts_of(seed).items()}
-        assert not (found := layout_validation.faults_of_parts(layout_parts.with_texts(seed, texts))), (
+        assert not (found := layout_validation.part_errors(layout_parts.with_texts(seed, texts))), (
             seed["code"],
             found,
         )
@@ -193,7 +193,7 @@ def test_a_stored_fault_gives_a_message_and_is_mended_on_its_page(office):
         office.post(page("agenda"), fields(office, page("agenda")) | {"part-phrases-from": "{day}"}).status_code == 303
     )
     assert current("agenda").pk == layout.pk
-    assert layout_validation.faults_of(current("agenda").as_mapping()) == {}
+    assert layout_validation.layout_errors(current("agenda").as_mapping()) == {}
 
 
 def test_a_preview_shows_what_is_typed_with_and_without_javascript_and_saves_nothing(office):

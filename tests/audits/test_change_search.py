@@ -155,7 +155,7 @@ def test_the_pages_and_the_fold_hold_exactly_the_exported_rows(auditor, monkeypa
     if is_upgraded:
         IndexedChange.objects.update(request_id=None, operation=None, is_creation=None)
         assert {operation.size for operation in auditor.get(LIST, asked).context["rows"]} == {1}
-        while backlog.keep_grouping():
+        while backlog.group_one_batch():
             continue
 
     def walk(query):

@@ -11,7 +11,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.history.chain import tables
-from nerima_core.history.changes import UNREAD_FIELDS
+from nerima_core.history.changes import UNLISTED_FIELDS
 from nerima_core.history.links import Link
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
@@ -217,7 +217,10 @@ def test_every_json_field_is_named_unless_it_holds_plain_words():
     unnamed = set()
     for history in tables().values():
         for field in history.tracked_fields:
-            if type(field) is JSONField and field.name not in {*UNREAD_FIELDS, *getattr(field.model, "CODE_LISTS", ())}:
+            if type(field) is JSONField and field.name not in {
+                *UNLISTED_FIELDS,
+                *getattr(field.model, "CODE_LISTS", ()),
+            }:
                 unnamed.add(f"{field.model._meta.label_lower}.{field.name}")
     assert unnamed - set(codes.NAMERS) == {
         "disposal.disposalitem.destroyed_files",

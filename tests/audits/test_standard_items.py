@@ -6,7 +6,7 @@ import pytest
 
 from nerima_core.history.write_context import SYSTEM
 from oversight.audits.models import AuditItem
-from oversight.audits.services.items import SAMPLE_NOTE, name_registers, replace_sample_items
+from oversight.audits.services.items import SAMPLE_NOTE, fill_item_registers, replace_sample_items
 from oversight.audits.standard_items import standard_items
 from tests.audits.factories import HELD_ON, AuditItemFactory, settled
 
@@ -43,5 +43,5 @@ def test_a_stored_standard_item_gets_its_register_unless_the_office_has_edited_i
         if item["register"] in ("self_checks", "leak_reports")
     )
     checks.save_as(SYSTEM, action="edit_reference", reason="台帳を使わないため")
-    name_registers(actor=SYSTEM)
+    fill_item_registers(actor=SYSTEM)
     assert dict(AuditItem.objects.values_list("pk", "register")) == {checks.pk: "", leaks.pk: "leak_reports"}

@@ -107,7 +107,7 @@ def found_tasks():
 
 def kept_tasks():
     office = User.objects.get(username=pages.OFFICE)
-    sources = [source for source in queries.offered(office, timezone.localdate()) if source.code in CODES]
+    sources = [source for source in queries.sources_offered_to(office, timezone.localdate()) if source.code in CODES]
     return {
         (found.source.code, task.url, task.detail) for found in queries.find_own(sources) for task in found.read(50)
     }

@@ -66,12 +66,12 @@ def test_the_wide_spelling_is_read_as_the_same_number(number):
 
 @pytest.mark.parametrize("text", ["1309-14", "（1309-14）", "１３０９－１４", "1 3 0 9 _ 1 4"])
 def test_the_sheet_has_seven_cells_with_an_empty_one(text):
-    assert business_number.boxes(text) == ["1", "3", "0", "9", "", "1", "4"]
+    assert business_number.digit_cells(text) == ["1", "3", "0", "9", "", "1", "4"]
 
 
 @pytest.mark.parametrize("missing", [None, "", "　"])
 def test_no_number_leaves_seven_empty_cells(missing):
-    assert business_number.boxes(missing) == [""] * 7
+    assert business_number.digit_cells(missing) == [""] * 7
 
 
 @pytest.mark.parametrize(

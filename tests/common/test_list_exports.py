@@ -14,7 +14,7 @@ def test_a_text_too_long_for_excel_is_told_with_its_place_and_csv_offered():
     request.user = AnonymousUser()
     rows = ["短い", "長" * 32_768]
     export = list_exports.of("業務登録", [Column("内容", str)], rows, date(2022, 3, 31))
-    answer = list_exports.answer(request, export, None)
+    answer = list_exports.export_response(request, export, None)
     assert answer.status_code == 422
     assert "3行目の「内容」は32,768字あり" in answer.content.decode()
     assert 'href="?q=%E7%A8%8E&amp;export=csv-utf8"' in answer.content.decode()

@@ -2,8 +2,8 @@
 
 import pytest
 
-from nerima_core.common.plausibility.kinds import ValueKind, doubt, normalised
-from nerima_core.common.plausibility.near_duplicates import Twins
+from nerima_core.common.plausibility.kinds import ValueKind, implausibility_warning, normalised
+from nerima_core.common.plausibility.near_duplicates import NearDuplicateIndex
 from nerima_core.common.plausibility.outliers import is_page_mark, is_total, outliers
 from nerima_core.common.text import search_key
 from nerima_privacy.home.middleware import TypedTextMiddleware
@@ -81,19 +81,23 @@ PLAUSIBLE = {
 
 @pytest.mark.parametrize("kind", DOUBTFUL)
 def test_only_a_value_unlike_its_kind_is_doubted(kind):
-    assert [text for text in (*DOUBTFUL[kind], *PLAUSIBLE.get(kind, ())) if doubt(text, kind)] == DOUBTFUL[kind]
+    assert [
+        text for text in (*DOUBTFUL[kind], *PLAUSIBLE.get(kind, ())) if implausibility_warning(text, kind)
+    ] == DOUBTFUL[kind]
 
 
 @pytest.mark.parametrize("name", ["見本商事", "試験印刷株式会社", "さくら会", "データ入力", "区民部収納課", "山田太郎"])
 def test_euc_that_was_read_as_half_width_kana_is_doubted(name):
-    assert "文字化け" in doubt(name.encode("euc_jp").decode("cp932", "ignore"), ValueKind.NAME)
+    assert "文字化け" in implausibility_warning(name.encode("euc_jp").decode("cp932", "ignore"), ValueKind.NAME)
 
 
 @pytest.mark.parametrize("encoding", ["euc_jp", "utf-8"])
 def test_a_short_name_that_was_misread_is_doubted(encoding):
     names = ["山田", "田中", "佐藤", "鈴木", "高橋", "中村", "森", "山田 花子", "鈴木商店"]
     assert [
-        name for name in names if not doubt(name.encode(encoding).decode("cp932", "ignore"), ValueKind.PERSON)
+        name
+        for name in names
+        if not implausibility_warning(name.encode(encoding).decode("cp932", "ignore"), ValueKind.PERSON)
     ] == []
 
 
@@ -113,12 +117,14 @@ def test_what_stands_in_place_of_a_party_or_beside_it_is_doubted():
     ]
     sound = ["ｶ)ﾐﾎﾝｼｮｳｼﾞ", "黒澤ｼｽﾃﾑ", "合計システム", "見本時計", "第一テスト", "見本市本町1丁目町会", "収納課、税務課"]
     sound += ["見本二〇〇〇"]
-    assert [text for text in stand_ins + totals + spoilt + sound if not doubt(text, ValueKind.ORGANISATION)] == sound
+    assert [
+        text for text in stand_ins + totals + spoilt + sound if not implausibility_warning(text, ValueKind.ORGANISATION)
+    ] == sound
 
 
 def test_half_width_kana_that_can_be_read_is_not_doubted():
     names = ["ｶ)ﾐﾎﾝｼｮｳｼﾞ", "ｳﾞｧｲｵﾘﾝ･ﾌｫｰﾗﾑ", "ﾃﾞｭｴｯﾄ､ﾊﾟｰﾃｨｰ", "ｼﾞｪｲ･ｴｽ･ｹｲ", "ﾀﾅｶ ｶｦﾙ", "ﾎﾃﾙ薔薇の会", "ｸｫｰﾀｰ"]
-    assert [name for name in names if doubt(name, ValueKind.NAME)] == []
+    assert [name for name in names if implausibility_warning(name, ValueKind.NAME)] == []
 
 
 def test_totals_and_page_marks_are_told_from_entries():
@@ -137,7 +143,7 @@ def test_a_value_stands_out_only_among_enough_others_that_lie_close():
 
 
 def test_a_twin_differs_by_a_slip_and_a_sister_unit_is_none():
-    twins = Twins()
+    twins = NearDuplicateIndex()
     for name in ("戸籍住民課", "見本センター", "収納課", "都市整備部", "見本第一課", "東部土木課"):
         twins.add(name)
     assert list(map(twins.near, ["戸籍往民課", "見本セン夕一", "収納"])) == ["戸籍住民課", "見本センター", "収納課"]

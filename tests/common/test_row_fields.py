@@ -6,7 +6,7 @@ from django.http import QueryDict
 from hypothesis import given
 from hypothesis import strategies as st
 
-from nerima_core.common.row_fields import MOST_ROWS, Column, RowsField, RowsFormField, checked, date_in
+from nerima_core.common.row_fields import MOST_ROWS, Column, RowsField, RowsFormField, clean_rows, date_in
 
 COLUMNS = (
     Column("name", "名称", needed=True),
@@ -39,14 +39,14 @@ def test_what_a_browser_sends_comes_back_as_typed(rows):
 )
 def test_names_the_row_that_cannot_stand(row, words):
     with pytest.raises(ValidationError) as refusal:
-        checked([{}, row], COLUMNS)
+        clean_rows([{}, row], COLUMNS)
     assert words in refusal.value.messages[0]
 
 
 def test_empty_rows_are_left_out_and_too_many_refused():
-    assert checked([{}, ROW, {"name": "  "}], COLUMNS) == [ROW]
+    assert clean_rows([{}, ROW, {"name": "  "}], COLUMNS) == [ROW]
     with pytest.raises(ValidationError, match="50行まで"):
-        checked([ROW] * (MOST_ROWS + 1), COLUMNS)
+        clean_rows([ROW] * (MOST_ROWS + 1), COLUMNS)
 
 
 def test_shown_in_words_and_dates_read():

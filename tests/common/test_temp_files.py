@@ -71,7 +71,7 @@ def test_a_large_upload_and_the_files_of_a_library_lie_in_the_folder_of_their_pr
     def work():
         from openpyxl import Workbook
 
-        temp_files.adopt()
+        temp_files.use_process_folder()
         upload, book = TemporaryUploadedFile("写し.pdf", "application/pdf", 0, None), Workbook(write_only=True)
         book.create_sheet().append(["見本 太郎"])
         yield Path(upload.temporary_file_path()).parent
@@ -94,7 +94,7 @@ def test_a_sweep_follows_no_link(settings, tmp_path):
 
 def test_a_file_that_a_killed_process_was_writing_never_had_a_name(tmp_path):
     def work():
-        with temp_files.whole_file(tmp_path / "all.zip") as file:
+        with temp_files.atomic_file(tmp_path / "all.zip") as file:
             file.write(bytes(100_000))
             yield None
 
@@ -115,9 +115,9 @@ def test_a_file_takes_the_place_of_another_whole_or_not_at_all(has_nameless_file
     with monkeypatch.context() as patched:
         if not has_nameless_files:
             patched.setattr(os, "open", open_named)
-        with temp_files.whole_file(path) as file:
+        with temp_files.atomic_file(path) as file:
             file.write(b"new")
-        with suppress(KeyboardInterrupt), temp_files.whole_file(path) as file:
+        with suppress(KeyboardInterrupt), temp_files.atomic_file(path) as file:
             file.write(b"half")
             raise KeyboardInterrupt
     assert (list(tmp_path.iterdir()), path.read_text(), path.stat().st_mode & 0o777) == ([path], "new", 0o600)

@@ -170,7 +170,7 @@ def test_an_answer_from_before_referrals_owes_nothing_until_the_complaint_is_reo
 
     def owing():
         end_transaction()
-        services.keep_early_closings(actor=SYSTEM)
+        services.mark_early_closings(actor=SYSTEM)
         return [len(tasks(office, code)) for code in ("complaints_to_refer", "complaint_leaks")]
 
     assert owing() == [1, 1]

@@ -54,7 +54,7 @@ _rows, meeting = shared(meeting_with_events)
 
 
 def offered(meeting):
-    return matters.waiting_for(meeting, timezone.localdate())
+    return matters.pending_matters_for(meeting, timezone.localdate())
 
 
 def packet_text(meeting):

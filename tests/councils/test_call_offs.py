@@ -48,7 +48,7 @@ def test_a_plan_that_is_called_off_is_offered_until_the_council_is_told():
     office = person(Role.OFFICE)
     item = stored(heard(Result.APPROVED), is_public=False, closed_ground="見本の理由")
     meeting = sitting(members=0, term=item.meeting.term, held_on=TODAY)
-    assert matters.waiting(TODAY) == []
+    assert matters.pending_matters(TODAY) == []
     plan = plan_of(the_record(item.proposal), LATER)
     accept_plan_change(submit_plan_change(plan, on=None, chosen=[], reason=REASON, actor=office), actor=office)
 
@@ -59,13 +59,13 @@ def test_a_plan_that_is_called_off_is_offered_until_the_council_is_told():
     report = meeting.items.get()
     assert (report.title, report.is_public) == (f"「{item.title}」の取りやめについて", False)
     assert REASON in report.papers.get().text
-    assert matters.waiting(TODAY) == []
+    assert matters.pending_matters(TODAY) == []
 
     record_outcome(report, result=Result.CONTINUED, actor=SYSTEM)
-    (matter,) = matters.waiting(TODAY)
+    (matter,) = matters.pending_matters(TODAY)
     report = bring_matter(sitting(members=0, term=meeting.term, held_on=TODAY), matter=matter, actor=SYSTEM)
     record_outcome(report, result=Result.REPORTED, actor=SYSTEM)
-    assert matters.waiting(TODAY) == []
+    assert matters.pending_matters(TODAY) == []
 
 
 def test_a_withdrawal_is_offered_only_after_a_hearing_and_is_no_task_from_before_the_upgrade():
@@ -75,10 +75,10 @@ def test_a_withdrawal_is_offered_only_after_a_hearing_and_is_no_task_from_before
     for proposal in (item.proposal, accepted()):
         withdraw_proposal(proposal, reason=REASON, actor=office)
     upgraded(days_ago=0)
-    assert [matter.row for matter in matters.waiting(TODAY)] == [item.proposal]
+    assert [matter.row for matter in matters.pending_matters(TODAY)] == [item.proposal]
     assert tasks(office, "papers_to_report") == []
     undo_withdrawal(item.proposal, reason="誤りのため", actor=office)
-    assert matters.waiting(TODAY) == []
+    assert matters.pending_matters(TODAY) == []
 
 
 def test_the_report_of_an_undone_call_off_leaves_the_agenda_and_a_new_call_off_gets_its_own():
@@ -86,15 +86,15 @@ def test_the_report_of_an_undone_call_off_leaves_the_agenda_and_a_new_call_off_g
     item = heard(Result.CONTINUED)
     meeting = meeting_of(item.meeting.term, held_on=TODAY)
     withdraw_proposal(item.proposal, reason=REASON, actor=office)
-    bring_matter(meeting, matter=matters.waiting(TODAY)[0], actor=SYSTEM)
+    bring_matter(meeting, matter=matters.pending_matters(TODAY)[0], actor=SYSTEM)
     assert agenda_changes(meeting) == []
 
     undo_withdrawal(item.proposal, reason="誤りのため", actor=office)
     assert len(agenda_changes(meeting)) == 1
     withdraw_proposal(item.proposal, reason="事業を見直すため", actor=office)
-    assert matters.waiting(TODAY) == []
+    assert matters.pending_matters(TODAY) == []
     refresh_agenda(meeting, actor=SYSTEM)
     assert not meeting.items.filter(is_removed=False).exists()
     assert not meeting.papers.filter(is_removed=False).exists()
-    (matter,) = matters.waiting(TODAY)
+    (matter,) = matters.pending_matters(TODAY)
     assert matter.text.endswith("３　理由\n事業を見直すため")

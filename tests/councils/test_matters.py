@@ -80,18 +80,18 @@ def test_the_yearly_report_reaches_the_packet_as_it_was_issued(term, today):
 
 def test_a_review_waits_for_the_hearing_keeps_its_number_and_follows_the_outcome(term, today):
     row = works.heard(works.with_sheet(works.started(works.work(persons=350_000))), today - timedelta(days=40))
-    (matter,) = matters.waiting(today)
+    (matter,) = matters.pending_matters(today)
     early = meeting_of(term, held_on=row.heard_until)
     with pytest.raises(DomainError, match="意見聴取の末日"):
         bring_matter(early, matter=matter, actor=SYSTEM)
     first = sitting(held_on=today - timedelta(days=2), term=term)
     item = bring_matter(first, matter=matter, actor=SYSTEM)
     second = sitting(members=0, held_on=today - timedelta(days=1), term=term)
-    assert matters.waiting(today) == []
+    assert matters.pending_matters(today) == []
     with pytest.raises(DomainError, match="既にあります"):
         bring_matter(second, matter=matter, actor=SYSTEM)
     record_outcome(item, result=Result.CONTINUED, actor=SYSTEM)
-    again = bring_matter(second, matter=matters.waiting(today)[0], actor=SYSTEM)
+    again = bring_matter(second, matter=matters.pending_matters(today)[0], actor=SYSTEM)
     assert again.consultation == item.consultation
     outcome = record_outcome(again, result=Result.APPROVED, actor=SYSTEM)
     assert Assessment.objects.get().reviewed_on == second.held_on
@@ -138,12 +138,12 @@ def test_a_replaced_report_and_that_of_a_cancelled_incident_are_not_offered(toda
         Statement(incident=case, file=pdf, token=token(), **given).save_as(SYSTEM, action="load_demo") for _ in range(2)
     )
     Dispatch(kind=old.PAPER_KIND, row=old.pk, status="replaced", paper_day=today).save_as(SYSTEM, action="load_demo")
-    assert [one.row for one in matters.waiting(today)] == [new]
+    assert [one.row for one in matters.pending_matters(today)] == [new]
     meeting = meeting_of(TermFactory(), held_on=today)
     assert list(AddPaperForm(meeting=meeting).fields["report"].queryset) == [new]
     case.status, case.cancel_reason = "cancelled", "誤り"
     case.save_as(SYSTEM, action="load_demo")
-    assert matters.waiting(today) == []
+    assert matters.pending_matters(today) == []
 
 
 def test_a_report_that_was_put_off_is_a_task_again(term, today):
@@ -152,12 +152,12 @@ def test_a_report_that_was_put_off_is_a_task_again(term, today):
     reports.table_issued(fiscal_year.of(day) - 1, day)
     reports.issued(fiscal_year.of(day) - 1, day)
     first = sitting(held_on=today - timedelta(days=2), term=term)
-    item = bring_matter(first, matter=matters.waiting(today)[0], actor=SYSTEM)
+    item = bring_matter(first, matter=matters.pending_matters(today)[0], actor=SYSTEM)
     record_outcome(item, result=Result.CONTINUED, actor=SYSTEM)
     adjourned(first)
     second = meeting_of(term, held_on=today + timedelta(days=9))
     assert len(tasks(office, "papers_to_report")) == 1
-    bring_matter(second, matter=matters.waiting(today)[0], actor=SYSTEM)
+    bring_matter(second, matter=matters.pending_matters(today)[0], actor=SYSTEM)
     assert tasks(office, "papers_to_report") == []
 
 
@@ -179,7 +179,7 @@ def test_a_paper_that_was_attached_to_a_typed_item_waits_no_longer(term, today):
     ):
         given = {"item": item.pk, **chosen}
         assert client.post(reverse("add_meeting_paper", args=[meeting.pk]), given).status_code == 303
-    assert matters.waiting(today) == []
+    assert matters.pending_matters(today) == []
     for laid in meeting.papers.all():
         remove_paper(laid, actor=SYSTEM)
-    assert len(matters.waiting(today)) == 2
+    assert len(matters.pending_matters(today)) == 2

@@ -3,7 +3,7 @@
 import pytest
 
 from councils.minutes.importing.datatypes import Severity
-from councils.minutes.importing.subheadings import subheadings
+from councils.minutes.importing.subheadings import suspicious_name_issues
 from tests.councils.minutes import parse
 from tests.councils.test_minutes_variants import minutes
 
@@ -17,7 +17,7 @@ def surnames(names):
 def questions(read):
     """Return the words that are asked about when the roster has none of the members."""
     texts = {line.number: line.value for line in read.lines}
-    doubts = [*read.doubts, *subheadings(read.members, read.members, texts)]
+    doubts = [*read.doubts, *suspicious_name_issues(read.members, read.members, texts)]
     return [doubt.words for doubt in doubts if doubt.weight > Severity.NOTE]
 
 

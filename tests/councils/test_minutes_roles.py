@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from councils.minutes.importing.datatypes import NOBODY, Severity
+from councils.minutes.importing.datatypes import SUMMARY_LABEL, Severity
 from councils.minutes.importing.line_roles import Answers, LineRole
 from tests.councils.minutes import parse
 from tests.councils.test_minutes_variants import SAID, SPOKEN, minutes, turns
@@ -192,7 +192,11 @@ def test_any_roles_can_be_chosen_and_a_line_that_is_left_out_is_stored_nowhere()
 def test_what_follows_a_title_or_a_result_is_not_the_last_speakers():
     said = f"{SPOKEN}\n審議の結果、原案のとおり承認された。\n（２）別の事業について\n資料を配布した。"
     read = parse(minutes(said=said))
-    assert turns(read) == [*SAID, (NOBODY, "審議の結果、原案のとおり承認された。"), (NOBODY, "資料を配布した。")]
+    assert turns(read) == [
+        *SAID,
+        (SUMMARY_LABEL, "審議の結果、原案のとおり承認された。"),
+        (SUMMARY_LABEL, "資料を配布した。"),
+    ]
     assert (read.said[-1].under.title, asked(read)) == ("別の事業について", [(15, "要旨"), (17, "要旨")])
 
 
@@ -235,7 +239,7 @@ def test_a_speaker_who_is_named_behind_a_remark_is_asked_about_and_nobody_else_g
     assert [(speaker, text.lstrip("・")) for speaker, text in turns(read)] == [
         ("会長", "意見を求めます。"),
         ("廣田委員", "短くできないか。"),
-        (NOBODY, "郵送でも行ってほしい。"),
+        (SUMMARY_LABEL, "郵送でも行ってほしい。"),
         ("内田委員", "反対である。"),
     ]
     first = read.said[1].line
@@ -247,7 +251,7 @@ def test_a_name_behind_a_remark_takes_no_other_lines_and_the_clerk_may_overrule_
         said="（会長）\n・短くできないか。\n（廣田委員）\n・反対である。\n・賛成である。（中里委員）\n・再考されたい。"
     )
     read = parse(text)
-    assert [said.speaker for said in read.said] == ["会長", "廣田委員", "中里委員", NOBODY]
+    assert [said.speaker for said in read.said] == ["会長", "廣田委員", "中里委員", SUMMARY_LABEL]
     read = parse(text, Answers({read.said[2].line: LineRole.UTTERANCE}))
     assert turns(read)[1:] == [("廣田委員", "・反対である。\n・賛成である。（中里委員）\n・再考されたい。")]
 

@@ -5,7 +5,7 @@ from django.urls import reverse
 
 from councils.agenda.services.agenda import add_block, add_item, give_number
 from councils.follow_ups.services import create_followup, edit_followup
-from councils.meetings.notifications import tell_secretariat
+from councils.meetings.notifications import notify_secretariat
 from councils.meetings.services.outcomes import record_outcome, settle_items, undo_outcome
 from councils.minutes.services.minutes import begin_minutes, return_minutes, send_minutes
 from councils.models import BlockKind, FollowUp, FollowUpKind, Result
@@ -110,5 +110,5 @@ def test_the_title_of_a_closed_item_and_what_it_asks_of_a_department_are_in_no_m
     create_followup(
         meeting, kind=FollowUpKind.REQUEST, task="処分の報告", item=item, department=department, actor=secretary
     )
-    tell_secretariat(item, "が、次第に追加されました。", person(Role.OFFICE))
+    notify_secretariat(item, "が、次第に追加されました。", person(Role.OFFICE))
     assert [word in mailed() for word in ("回答してください", "追加されました", "処分")] == [True, True, False]

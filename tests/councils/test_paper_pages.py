@@ -216,13 +216,13 @@ def test_the_report_on_an_incident_is_laid_before_the_meeting_as_it_was_issued(s
     item = told(meeting, "通知の誤送付について")
     report = issued_report(sheet_of("通知の誤送付の報告"))
     given = {"item": item.pk, "number": "", "branch": "", "report": report.pk}
-    assert [matter.row for matter in matters.waiting(report.issued_on)] == [report]
+    assert [matter.row for matter in matters.pending_matters(report.issued_on)] == [report]
     two = given | {"file": SimpleUploadedFile("監査.pdf", sheet_of("監査の結果"))}
     assert secretary.post(page("add_meeting_paper", meeting), two).status_code == 422
     assert secretary.post(page("add_meeting_paper", meeting), given).status_code == 303
     paper = MeetingPaper.objects.get()
     assert (paper.title, paper.is_ready, paper.file.digest) == (report.title, True, report.file.digest)
-    assert matters.waiting(report.issued_on) == []
+    assert matters.pending_matters(report.issued_on) == []
 
 
 def test_a_report_that_is_still_a_draft_is_not_offered(secretary, meeting):

@@ -6,13 +6,13 @@ from datetime import timedelta
 from django.db import transaction
 
 from disclosures.appeals.effective_dates import deemed_served_on, public_notice_of
-from disclosures.appeals.notices import owed
+from disclosures.appeals.notices import required_notices
 from disclosures.appeals.pending_events import public_notice_wait
 from disclosures.appeals.rules import results_allowed
 from disclosures.appeals.services import course as appeals
 from disclosures.appeals.services import hearing, parties, public_notices, reversals
 from disclosures.appeals.services.parties import Person
-from disclosures.appeals.stays import is_stayed, open_application
+from disclosures.appeals.stays import is_stayed, open_stay_application
 from disclosures.cases.open_points import refusals
 from disclosures.cases.services import closing, erasing
 from disclosures.cases.services.entries import remove_row
@@ -76,7 +76,7 @@ def may_show(outcome):
 
 
 def untold(party):
-    return [] if party.appeal.is_removed else [name for name in owed(party) if not getattr(party, name)]
+    return [] if party.appeal.is_removed else [name for name in required_notices(party) if not getattr(party, name)]
 
 
 def some_documents(case, which):
@@ -94,7 +94,7 @@ def undated(letter):
     texts = {one["key"]: one["text"] for one in words["sections"]}
     counted = {"application", "execute_on", "rebuttal", "consulted_on"} & set(texts)
     texts |= {key: re.sub(r"令和\d+年\d+月\d+日|（諮問書を送付する日）", "", texts[key]) for key in counted}
-    return letter.number, [words[name] for name in drafts.HEAD], texts
+    return letter.number, [words[name] for name in drafts.HEADER_FIELDS], texts
 
 
 class RequestSteps(Sending, Course):
@@ -326,7 +326,7 @@ class RequestSteps(Sending, Course):
     def stay_disclosure(self, appeal):
         hearing.stay_disclosure(appeal, happened_on=self.day, **self.by)
 
-    @step(standing("appeals"), open_application, weight=4, granted=NO_YES)
+    @step(standing("appeals"), open_stay_application, weight=4, granted=NO_YES)
     def decide_stay(self, appeal, granted):
         hearing.decide_stay(appeal, is_granted=granted, happened_on=self.day, note="理由", **self.by)
 

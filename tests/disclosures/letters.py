@@ -9,11 +9,11 @@ from disclosures.appeals.services.parties import Person, add_party
 from disclosures.cases.services.receiving import receive_request
 from disclosures.deadlines.services.deadlines import recount
 from disclosures.kinds import RequestKind
-from disclosures.letters.services.drafts import HEAD, draft_letter, edit_letter
+from disclosures.letters.services.drafts import HEADER_FIELDS, draft_letter, edit_letter
 from disclosures.letters.services.encrypted_texts import decrypt_letter
 from disclosures.letters.services.issuance import issue_letter
 from disclosures.letters.subjects import PARTY_LETTERS, subjects_of
-from disclosures.letters.validation import unfilled
+from disclosures.letters.validation import unfilled_blockers
 from disclosures.models import (
     Appeal,
     AppealEvent,
@@ -190,7 +190,8 @@ def edited(letter, paper_day=None, number="6総第1号", corrected=(), **texts):
     words = decrypt_letter(letter)
     filled = {one["key"]: one["text"].replace(TO_FILL, "見本") for one in words["sections"]}
     return edit_letter(
-        letter, number=number, paper_day=paper_day or letter.paper_day, head={name: words[name] for name in HEAD},
+        letter, number=number, paper_day=paper_day or letter.paper_day,
+        head={name: words[name] for name in HEADER_FIELDS},
         texts=filled | texts, corrected=corrected, lock=letter.lock, actor=SYSTEM,
     )  # fmt: skip
 
@@ -209,7 +210,7 @@ def text(letter, key):
 
 
 def unfilled_labels(words):
-    return [gap.label for gap in unfilled(words)]
+    return [gap.label for gap in unfilled_blockers(words)]
 
 
 def album():

@@ -48,7 +48,7 @@ class NoticeSteps:
         action = "reschedule_hearing" if hasattr(row, "opposes") else "reschedule_correction"
         reschedule_notice(row, action=action, asked_on=self.day, due_on=self.due_on, sends_later=later, **self.by)
 
-    @step(dispatches, lambda row: row.counts_from)
+    @step(dispatches, lambda row: row.effective_sent_on)
     def record_return(self, dispatch):
         after_issue.record_return(dispatch, returned_on=self.day, **self.by)
 

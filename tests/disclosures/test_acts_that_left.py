@@ -24,7 +24,7 @@ from disclosures.requesters.services.deaths import record_death
 from disclosures.requesters.services.people import edit_requester, person_of
 from disclosures.statistics.reading import bases_of
 from nerima_core.dispatches import kinds
-from nerima_core.dispatches.errors import OtherStage
+from nerima_core.dispatches.errors import WrongStage
 from nerima_core.dispatches.services import issuance
 from nerima_core.dispatches.services.after_issue import cancel_dispatch, record_return, record_sending, revoke_sending
 from nerima_core.history.errors import DomainError
@@ -283,7 +283,7 @@ def test_a_returned_decision_is_sent_again_to_the_new_address_and_its_days_run_f
     assert (awaited_executions(again(case)), remind_request_ends(day(2, 18))) == ([], 0)
     with refused(AlreadySent):
         remove_outcome(case.outcomes.get(), reason="誤り", actor=SYSTEM)
-    with refused(OtherStage, "再送の書類"):
+    with refused(WrongStage, "再送の書類"):
         record_sending(dispatch_of(first), sent_on=day(2, 1), way="letter", **by(day(2, 1)))
     edit_requester(case, person=person_of(case) | {"address": NEW_ADDRESS}, lock=again(case).lock, actor=SYSTEM)
     owed = current_step(steps_of(again(case), RULES, day(2, 2)))

@@ -108,7 +108,7 @@ def test_each_document_gets_its_own_purpose_originals_and_withheld_parts(referra
         for row in Document.objects.all()
     ]
     assert rows == [(TITLE, 3, PURPOSE, 0, 0), ("録音", None, "苦情の処理", 1, 1)]
-    assert issued_pdfs.unsealed(Original.objects.get().file) == pdf
+    assert issued_pdfs.decrypted_content(Original.objects.get().file) == pdf
     assert PURPOSE in page.client.get(referral.get_absolute_url()).text
 
 

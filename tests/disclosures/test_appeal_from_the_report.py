@@ -9,7 +9,7 @@ from django.urls import reverse
 
 from disclosures.appeals import part_rulings
 from disclosures.appeals.current_decision import parts_after
-from disclosures.appeals.procedure_warnings import pending
+from disclosures.appeals.procedure_warnings import pending_hearing_matters
 from disclosures.appeals.services import course
 from disclosures.appeals.services.parties import notify_party
 from disclosures.appeals.services.reversals import remove_appeal, undo_appeal_ruling
@@ -110,8 +110,8 @@ def test_the_defence_gives_a_day_for_the_rebuttal_and_the_consultation_begins_fr
     defence = edited(defence, answer="第三者の情報である。")
     defence = issued(edited(defence, paper_day=FILED + 7 * DAY))
     assert "令和6年7月29日までに" in text(defence, "rebuttal")
-    assert ["7月29日" in one for one in pending(now(appeal), date(2024, 7, 29))] == [True]
-    assert pending(now(appeal), date(2024, 7, 30)) == []
+    assert ["7月29日" in one for one in pending_hearing_matters(now(appeal), date(2024, 7, 29))] == [True]
+    assert pending_hearing_matters(now(appeal), date(2024, 7, 30)) == []
     consultation = drafted(again(w.case), LetterKind.CONSULTATION, FILED + 30 * DAY)
     assert text(consultation, "why").endswith("第三者の情報である。")
     assert TO_FILL not in page(consultation)

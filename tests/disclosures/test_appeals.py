@@ -9,8 +9,8 @@ from django.urls import reverse
 from lxml import html
 
 from disclosures.appeals.current_decision import DecryptedPart, changes, decision_in_force
-from disclosures.appeals.letter_facts import doubts
-from disclosures.appeals.procedure_warnings import lateness, omissions, term_end
+from disclosures.appeals.letter_facts import third_party_name_warnings
+from disclosures.appeals.procedure_warnings import late_filing_warning, omissions, term_end
 from disclosures.appeals.recitals import facts_of
 from disclosures.appeals.rules import results_after
 from disclosures.appeals.services import course as appeals
@@ -104,12 +104,12 @@ def test_a_term_of_months_ends_by_the_calendar_on_an_open_day(day, months, last)
 @pytest.mark.parametrize("day", [ON, date(2024, 8, 30)])
 def test_a_late_appeal_is_received_and_flagged(case, office, day):
     outcome, last = notified(case, day), term_end(day, 3)
-    assert lateness(filed(outcome, last)) == ""
+    assert late_filing_warning(filed(outcome, last)) == ""
     url = reverse("file_appeal", args=[case.pk, outcome.pk])
     assert "3か月" in landing(office, url, {"who": "requester", "filed_on": last + DAY})
     assert "3か月" in tab(office, case, "course")
     late = appeals.file_appeal(outcome, filed_on=date(2025, 9, 1), claim="", on=date(2025, 9, 1), actor=SYSTEM)
-    assert "1年" in lateness(late)
+    assert "1年" in late_filing_warning(late)
 
 
 def test_a_new_municipality_names_its_review_board_at_its_first_appeal(case, client):
@@ -244,7 +244,9 @@ def test_a_revoked_disclosure_is_not_carried_out_and_is_decided_again(case, offi
     assert PERSON["name"] not in page(first)
     second = drafted(case, LetterKind.RULING, day, party=requester)
     assert {key: text(second, key) for key in served} == served
-    assert [bool(list(doubts(one, encrypted_texts.decrypt_letter(one)))) for one in (first, second)] == [False, True]
+    assert [
+        bool(list(third_party_name_warnings(one, encrypted_texts.decrypt_letter(one)))) for one in (first, second)
+    ] == [False, True]
     issued(second)
     assert "裁決書を送付していない関係人がいます" in refusals(case)
     issued(drafted(case, LetterKind.CHANGE_TOLD, day, party=objector))

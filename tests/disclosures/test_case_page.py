@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from disclosures.case_page.other_actions import BENDS
+from disclosures.case_page.other_actions import OTHER_ACTIONS
 from disclosures.cases.steps import steps_of
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.deadlines.services.corrections import ask_request_correction
@@ -320,7 +320,7 @@ def test_only_what_is_possible_now_is_offered_as_unusual(desk):
     def offered(case, client=desk.clerk):
         return set(bends(client, case))
 
-    assert {one.action for one in BENDS} <= RULES.keys()
+    assert {one.action for one in OTHER_ACTIONS} <= RULES.keys()
     assert {"期限の延長", "回答の差戻し（健康推進課）", "取下げ"} <= offered(desk.case)
     assert offered(desk.case, browser(person(Role.AUDITOR))) == set()
     assert "期限の延長" not in offered(received())  # its deadline has passed

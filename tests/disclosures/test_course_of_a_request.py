@@ -8,7 +8,7 @@ import pytest
 from disclosures.cases.responsible_organs import ResponsibleOrgans
 from disclosures.deadlines.notice_dates import TERMS
 from disclosures.letters.drafting import draft
-from disclosures.letters.notified_values import told_by
+from disclosures.letters.notified_values import notified_values_of
 from disclosures.letters.services.encrypted_texts import decrypt_letter
 from disclosures.letters.subjects import ABOUT
 from disclosures.letters.validation import AFTER_LAPSE
@@ -207,7 +207,7 @@ class RequestCourse(DraftSteps, EntrySteps, HandoverSteps, NoticeSteps, Revision
             assert undated(letter) == self.memory.approved.get(letter.pk)
             assert letter.paper_day >= papers.dispatch_of(letter).approved_on
             self.it_was_issued_with_the_present_facts(letter)
-            offered = told_by(letter).offered_days
+            offered = notified_values_of(letter).offered_days
             assert not offered or letter.paper_day <= offered[0] <= offered[-1] != letter.paper_day
         assert self.memory.issued.items() <= now.items()
         self.memory.issued = now

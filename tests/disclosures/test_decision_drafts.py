@@ -296,7 +296,10 @@ def test_the_decision_after_a_ruling_is_changed_in_place_and_dated_by_its_approv
     sent = issuance.issue_letter(changed, lock=case.letters.get().lock, **given)
     decision, first = decision_in_force(again(case).outcomes.get()), objection_period.first_day(case.letters.get())
     assert (decision.kind, decision.decided_on, "全部を開示" in LETTERS.page(sent, {})) == ("full", day, True)
-    assert [objection_period.sentence(one) in text(sent, "execution") for one in (before, first)] == [False, True]
+    assert [objection_period.earliest_day_sentence(one) in text(sent, "execution") for one in (before, first)] == [
+        False,
+        True,
+    ]
     with pytest.raises(DomainError, match="第三者が反対"):
         executed(outcome, on=day + timedelta(14))
 

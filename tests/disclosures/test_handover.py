@@ -19,7 +19,7 @@ from disclosures.execution.services.payments import record_payment
 from disclosures.execution.services.returns import record_copy_return
 from disclosures.execution.services.third_parties import tell_third_party
 from disclosures.letters.facts import last_day_to_apply_on
-from disclosures.letters.notified_values import told_by
+from disclosures.letters.notified_values import notified_values_of
 from disclosures.letters.services.issuance import set_day
 from disclosures.models import DisclosureRequest, Execution, ExecutionPolicy, FeeSchedule
 from disclosures.statistics.breakdowns import breakdowns
@@ -347,7 +347,11 @@ class TestCopiesAtTheCounter:
         letter = edited(edited(letter, execution="\n".join(lines)), purpose="相談のため")
         set_day(letter, ON + timedelta(4))
         assert f"{format_date(ON + timedelta(7))}から" in text(letter, "execution")
-        assert told_by(letter).offered_days[-1] >= last_day_to_apply_on(letter.case, letter.paper_day) > last_day
+        assert (
+            notified_values_of(letter).offered_days[-1]
+            >= last_day_to_apply_on(letter.case, letter.paper_day)
+            > last_day
+        )
         assert f"から{format_date(OfficeDays().open_day(last_day + timedelta(4)))}まで" in text(letter, "execution")
 
     def test_the_untouched_form_records_nothing_and_an_early_day_is_asked_about(self, officer):

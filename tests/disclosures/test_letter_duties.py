@@ -20,7 +20,7 @@ from disclosures.decisions.services.deciding import Particulars, notify_outcome
 from disclosures.decisions.services.documents import Found, Held
 from disclosures.kinds import RequestKind
 from disclosures.letters.letter_warnings import warnings_of
-from disclosures.letters.refusal_reasons import says_nothing, worded
+from disclosures.letters.refusal_reasons import is_boilerplate_reason, reason_lines
 from disclosures.letters.services import errors, issuance
 from disclosures.letters.services.drafts import edit_letter
 from disclosures.letters.services.encrypted_texts import decrypt_letter
@@ -167,10 +167,10 @@ def test_a_refusal_without_a_ground_or_without_facts_is_questioned(rows):
 
 def test_each_default_phrase_asks_for_the_facts_and_says_nothing_without_them():
     for phrase in (one["text"] for one in read_fixture("disclosures")["phrases"]):
-        statute, prompt = worded(phrase, "")
-        assert (says_nothing(statute), TO_FILL in prompt) == (True, True), phrase
-        assert worded(phrase, "隣人の発言です。", "法第1条") == [f"{statute}（法第1条）", "隣人の発言です。"]
-    assert worded(f"{TO_FILL}が分かるため。", "通報者") == ["通報者が分かるため。"]
+        statute, prompt = reason_lines(phrase, "")
+        assert (is_boilerplate_reason(statute), TO_FILL in prompt) == (True, True), phrase
+        assert reason_lines(phrase, "隣人の発言です。", "法第1条") == [f"{statute}（法第1条）", "隣人の発言です。"]
+    assert reason_lines(f"{TO_FILL}が分かるため。", "通報者") == ["通報者が分かるため。"]
 
 
 def test_a_ward_in_use_gets_the_asking_phrases_and_the_ground_on_the_dead(rows):

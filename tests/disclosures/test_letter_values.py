@@ -9,10 +9,10 @@ from django.urls import reverse
 from disclosures import upgrading
 from disclosures.decisions.services.documents import Found
 from disclosures.execution import sheets
-from disclosures.execution.handover_plans import Plan
+from disclosures.execution.handover_plans import HandoverPlan
 from disclosures.letters import values
 from disclosures.letters.letter_warnings import warnings_of
-from disclosures.letters.notified_values import told_by
+from disclosures.letters.notified_values import notified_values_of
 from disclosures.letters.services.drafts import redraft_letter
 from disclosures.letters.services.encrypted_texts import decrypt_letter
 from disclosures.letters.validation import validation_errors
@@ -129,7 +129,7 @@ def test_the_office_is_shown_what_could_not_be_named_and_its_letters_ask_for_the
     assert "「送付に要する費用（円）」が未登録" in cautions(letter)
     assert "本文に「140円」がありません" in send(office, letter, value_postage="140").text
     send(office, letter, value_postage="110")
-    assert (told_by(letter).postage, cautions(letter)) == (110, "")
+    assert (notified_values_of(letter).postage, cautions(letter)) == (110, "")
 
 
 def test_a_value_that_is_changed_in_the_text_is_shown_or_asked_for(office):
@@ -147,15 +147,19 @@ def test_a_value_that_is_changed_in_the_text_is_shown_or_asked_for(office):
     ]:
         with rolled_back():
             changed = edited(letter, execution=text(letter, "execution").replace(old, new))
-            assert told_by(changed).postage == postage, new
+            assert notified_values_of(changed).postage == postage, new
             assert said in cautions(changed) if said else not cautions(changed), new
             again_drafted = redraft_letter(changed, actor=SYSTEM)
-            assert (told_by(again_drafted).postage, said in cautions(again_drafted)) == (postage, True), new
+            assert (notified_values_of(again_drafted).postage, said in cautions(again_drafted)) == (postage, True), new
     send(office, letter, text_execution=text(letter, "execution").replace("110円", "切手140円分"), value_postage="140")
     assert send(office, letter, value_postage="百").status_code == 422
     send(office, letter, value_postage="1180", value_last_day="8/30")
     assert all(words in text(letter, "execution") for words in ("切手1,180円分", "令和6年8月30日まで"))
-    assert (told_by(letter).postage, told_by(letter).offered_days[1], cautions(letter)) == (1180, date(2024, 8, 30), "")
+    assert (notified_values_of(letter).postage, notified_values_of(letter).offered_days[1], cautions(letter)) == (
+        1180,
+        date(2024, 8, 30),
+        "",
+    )
 
 
 def test_a_notice_begins_with_the_way_that_was_granted(office):
@@ -163,22 +167,22 @@ def test_a_notice_begins_with_the_way_that_was_granted(office):
     send(office, letter, value_postage="140")
     said = "費用の合計260円を納付してください。納付を確認した後に、写しを送付します。"
     assert said in paper_of(letter).partition("実施できる方法")[0]
-    assert (told_by(letter).total, paper_of(letter).count("窓口で納付")) == (260, 1)
+    assert (notified_values_of(letter).total, paper_of(letter).count("窓口で納付")) == (260, 1)
     assert "令和6年6月3日に受け付けた保有個人情報の開示請求について、" in paper_of(letter)
     unknown = edited(letter, execution=text(letter, "execution").replace("140円", "実費"))
-    assert (told_by(unknown).total, "260円" in paper_of(unknown)) == (None, False)
+    assert (notified_values_of(unknown).total, "260円" in paper_of(unknown)) == (None, False)
     letter = notice(office, "both")
     beginning = paper_of(letter).partition("実施できる方法")[0]
     assert [words in beginning for words in ("窓口へお越しください", "納付", "送付")] == [True, False, False]
     assert [paper_of(letter).count(words) for words in ("お持ち", "120円", "7月31日", "窓口で納付")] == [1, 1, 1, 1]
-    assert (told_by(letter).total, "））" in paper_of(letter)) == (None, False)
+    assert (notified_values_of(letter).total, "））" in paper_of(letter)) == (None, False)
 
 
 def test_a_new_draft_takes_the_values_into_a_reworded_layout(office):
     letter = notice(office)
     store_offer(offer().replace(POSTAGE, "郵送料は{postage}円"))
     letter = redraft_letter(letter, actor=SYSTEM)
-    assert ("3日、郵送料は110円" in text(letter, "execution"), told_by(letter).postage) == (True, 110)
+    assert ("3日、郵送料は110円" in text(letter, "execution"), notified_values_of(letter).postage) == (True, 110)
 
 
 def test_a_third_party_is_told_no_day_that_is_not_stored(office):
@@ -188,9 +192,12 @@ def test_a_third_party_is_told_no_day_that_is_not_stored(office):
     send(office, letter, text_execute_on="令和6年7月10日以降")
     assert [gap.field for gap in validation_errors(letter, decrypt_letter(letter))] == ["text_execute_on"]
     with rolled_back():
-        assert told_by(edited(letter, execute_on="R6.7.11")).execute_on == date(2024, 7, 11)
+        assert notified_values_of(edited(letter, execute_on="R6.7.11")).execute_on == date(2024, 7, 11)
     send(office, letter, value_execute_on="7/10")
-    assert (validation_errors(letter, decrypt_letter(letter)), told_by(letter).execute_on) == ([], date(2024, 7, 10))
+    assert (validation_errors(letter, decrypt_letter(letter)), notified_values_of(letter).execute_on) == (
+        [],
+        date(2024, 7, 10),
+    )
 
 
 def test_a_postage_that_an_earlier_letter_does_not_yield_is_asked_for(office):
@@ -198,7 +205,7 @@ def test_a_postage_that_an_earlier_letter_does_not_yield_is_asked_for(office):
         letter = notice(office)
         letter = edited(letter, execution=text(letter, "execution").replace("110円", wording))
         case = again(issued(as_of_an_earlier_release(letter)).case)
-        plan = Plan(case.outcomes.get(), ON)
+        plan = HandoverPlan(case.outcomes.get(), ON)
         assert (plan.cost, plan.offered_days) == (cost, [date(2024, 7, 1), date(2024, 7, 31)])
     assert "送付に要する費用が未登録です" in office.get(case.get_absolute_url()).text
     assert office.get(reverse("print_cost_notice", args=[case.pk, plan.outcome.pk])).status_code in (302, 303)

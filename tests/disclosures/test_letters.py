@@ -10,7 +10,7 @@ from django.urls import reverse
 from disclosures.cases.services.rows import WrongDay
 from disclosures.kinds import RequestKind
 from disclosures.letters.services import drafts, errors, issuance
-from disclosures.letters.services.drafts import HEAD
+from disclosures.letters.services.drafts import HEADER_FIELDS
 from disclosures.letters.services.encrypted_texts import decrypt_letter
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import Letter, LetterKind, OutcomeKind
@@ -66,7 +66,7 @@ def test_a_request_has_as_many_letters_as_it_has_to_tell():
 
 
 def test_what_is_not_registered_is_not_told(case):
-    with pytest.raises(errors.NothingToTell):
+    with pytest.raises(errors.NothingToNotify):
         drafts.draft_letter(case, about="extension", paper_day=TOLD_ON, actor=SYSTEM)
 
 
@@ -135,7 +135,7 @@ def test_a_consultation_gives_the_complaint_its_day(rows):
 def test_a_day_other_than_the_registered_one_is_refused_and_nothing_changes(rows):
     case = on_the_way(LetterKind.EXTENSION, case=rows["asked"])
     letter = edited(drafted(case, LetterKind.EXTENSION, TOLD_ON + timedelta(days=1)))
-    with pytest.raises(errors.OtherDay, match="令和6年6月25日に通知した"):
+    with pytest.raises(errors.NotifiedOnOtherDay, match="令和6年6月25日に通知した"):
         issuance.issue_letter(letter, lock=letter.lock, on=LATER, actor=SYSTEM)
     assert Letter.objects.get(pk=letter.pk).status == PaperStatus.DRAFT
 
@@ -236,7 +236,7 @@ def test_the_forms_of_requests_print_blank_and_filled(office, case):
 
 def test_the_words_are_whole_without_their_layout(letter):
     words = decrypt_letter(letter)
-    assert set(words) >= {"title", "form_label", "seal", "sections", *HEAD}
+    assert set(words) >= {"title", "form_label", "seal", "sections", *HEADER_FIELDS}
     assert json.loads(json.dumps(words)) == words
 
 

@@ -6,7 +6,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from disclosures.letters.notified_values import told_by
+from disclosures.letters.notified_values import notified_values_of
 from disclosures.letters.services.encrypted_texts import decrypt_letter
 from disclosures.letters.validation import validation_errors
 from nerima_core.dispatches.services.after_issue import record_sending
@@ -51,7 +51,7 @@ def test_the_days_move_with_the_date_by_a_rule_that_the_head_is_shown(desk, let_
     let_pass(to_issue)
     assert press(browser(desk.people.clerk), desk.case).status_code == 303
     letter, late = desk.case.letters.issued().get(), to_approval + to_issue
-    assert (letter.paper_day, told_by(letter).offered_days) == (day(late), (day(late + 1), day(late + 7)))
+    assert (letter.paper_day, notified_values_of(letter).offered_days) == (day(late), (day(late + 1), day(late + 7)))
     assert RULE in page.text
 
 
@@ -62,7 +62,7 @@ def test_days_that_are_still_far_enough_stay_as_they_were_approved(desk, let_pas
     press(desk.head, case)
     let_pass(7)
     press(browser(desk.people.clerk), case)
-    assert told_by(case.letters.issued().get()).offered_days == (day(14), day(21))
+    assert notified_values_of(case.letters.issued().get()).offered_days == (day(14), day(21))
 
 
 def test_a_draft_that_is_printed_for_an_approval_on_paper_bears_the_rule_and_the_issued_letter_does_not(desk):

@@ -280,7 +280,7 @@ def test_a_further_document_asks_for_the_drafted_decision_again(w):
     hearing.redecide_appeal(appeal, kind=OutcomeKind.FULL, decided_on=TODAY, **BY)
     letter = drafted(again(case), paper_day=TODAY, appeal=appeal)
     assert text(letter, "newly_shown") == "・相談票：相談に同席した人の氏名\n・相談メモ"
-    assert searches.redeciding(again(case)) is None
+    assert searches.appeal_awaiting_redecision(again(case)) is None
     with refused(NotPermitted):
         documented(again(case))
 

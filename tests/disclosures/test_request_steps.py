@@ -8,7 +8,7 @@ from django.urls import reverse
 
 from disclosures.cases.services.closing import NotFinished, close_request
 from disclosures.cases.steps import steps_of
-from disclosures.cases.steps.pending_events import present_wait
+from disclosures.cases.steps.pending_events import current_wait
 from disclosures.deadlines.services.corrections import ask_request_correction, settle_request_correction
 from disclosures.deadlines.services.extending import extend_request
 from disclosures.decisions.services.deciding import Particulars
@@ -61,7 +61,7 @@ def next_step(case, on=ON):
     if again(case).status == RequestStatus.OPEN:
         office = User.objects.filter(assignments__role=Role.OFFICE).first() or person(Role.OFFICE)
         listed = {task.url: task.verb for task in groups(office, on, "requests")[0].rows}
-        wait = present_wait(steps(case, on))
+        wait = current_wait(steps(case, on))
         assert listed[case.get_absolute_url()] == (wait.verb if wait else verb_of(step.code, step.name))
     return step and step.title
 

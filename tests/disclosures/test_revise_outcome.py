@@ -8,7 +8,7 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from disclosures.appeals.current_decision import DecryptedPart, changes, decision_in_force
-from disclosures.appeals.procedure_warnings import lateness
+from disclosures.appeals.procedure_warnings import late_filing_warning
 from disclosures.appeals.rules import objectors
 from disclosures.appeals.services import course, hearing, reversals
 from disclosures.appeals.services.parties import Person
@@ -298,7 +298,7 @@ def test_who_objected_is_told_again_and_has_two_weeks_from_the_further_decision(
 def test_each_decision_has_its_own_term_of_appeal(first):
     second, day = further(revised(first), PARTIAL), ON + timedelta(days=100)
     appeals = [course.file_appeal(one, filed_on=day, claim="", on=day, actor=SYSTEM) for one in (first, second)]
-    assert [bool(lateness(one)) for one in appeals] == [True, False]
+    assert [bool(late_filing_warning(one)) for one in appeals] == [True, False]
 
 
 def upheld(appeal):

@@ -8,7 +8,7 @@ from django.urls import reverse
 
 from disclosures.appeals.services.parties import Person, add_party
 from disclosures.decisions.services.documents import Found
-from disclosures.execution.handover_plans import Plan
+from disclosures.execution.handover_plans import HandoverPlan
 from disclosures.letters.services.issuance import issue_letter, set_day
 from disclosures.models import Appeal, FeeSchedule, LetterKind, PartyRole
 from nerima_core.common.wareki import format_date
@@ -65,7 +65,7 @@ def disclosure(office, wished_method):
     set_day(letter, date(2024, 6, 18))
     letter.save_as(SYSTEM, action="edit_letter")
     issue_letter(letter, lock=letter.lock, particulars=has_left(letter), on=LATER, actor=SYSTEM)
-    plan = Plan(again(case).outcomes.get(), ON)
+    plan = HandoverPlan(again(case).outcomes.get(), ON)
     return plan.cost, plan.offered_days, plan.until
 
 

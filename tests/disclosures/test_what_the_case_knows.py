@@ -5,7 +5,7 @@ from datetime import date, timedelta
 import pytest
 from django.urls import reverse
 
-from disclosures.cases.current_subject import present_subject
+from disclosures.cases.current_subject import current_subject_text
 from disclosures.cases.services.closing import close_request
 from disclosures.deadlines.services import corrections, extending
 from disclosures.deadlines.terms import NoticeTooLate, WrongExtensionDays
@@ -57,7 +57,7 @@ def test_the_mended_wording_is_what_is_asked_for_and_the_first_stays_on_record(c
     assert all(words in whole_page(office, case) for words in (EVERYTHING, MENDED))
     decided(case, OutcomeKind.ABSENT, reason="作成していないため。")
     assert text(drafted(again(case)), "subject") == f"{MENDED}\n（令和6年6月10日の補正後の内容）"
-    assert present_subject(again(case), asked_on) == EVERYTHING
+    assert current_subject_text(again(case), asked_on) == EVERYTHING
 
 
 def extended(case):

@@ -335,7 +335,7 @@ def test_an_agenda_follows_its_proposals_and_the_organization(desk):
 
 def test_a_statement_of_an_earlier_release_is_outdated_only_by_what_its_sections_prove(desk, monkeypatch):
     with monkeypatch.context() as earlier:
-        earlier.setattr("nerima_core.dispatches.services.approvals.note_facts", lambda *args, **kwargs: None)
+        earlier.setattr("nerima_core.dispatches.services.approvals.store_fact_snapshot", lambda *args, **kwargs: None)
         report = statements.drafted(kind=StatementKind.PROMPT, law="act")
     clerk, button = browser(desk.clerk), statements.page("redraft_section", report)
     assert (report.dispatch_key, button in clerk.get(report.get_absolute_url()).text) == (None, False)

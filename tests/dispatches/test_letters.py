@@ -14,7 +14,7 @@ from disclosures.letters.services.encrypted_texts import decrypt_letter
 from disclosures.letters.services.issuance import issue_letter
 from disclosures.models import Letter, Look
 from nerima_core.dispatches import kinds
-from nerima_core.dispatches.errors import NotApproved, NotApprover, OtherStage
+from nerima_core.dispatches.errors import NotApproved, NotApprover, WrongStage
 from nerima_core.dispatches.models import Dispatch, Mode
 from nerima_core.dispatches.services.after_issue import (
     cancel_dispatch,
@@ -100,7 +100,7 @@ def test_only_what_the_head_has_approved_goes_out(desk):
     for stranger in (desk.clerk, person(Role.HEAD), person(Role.AUDITOR)):
         with refused(NotPermitted):
             read_and_approve(dispatch, on=TODAY, actor=stranger)
-    with refused(OtherStage, "開いた後"):
+    with refused(WrongStage, "開いた後"):
         approve_dispatch(dispatch, seen="another page", on=TODAY, actor=desk.head)
     read_and_approve(dispatch, on=TODAY, actor=desk.head)
     assert lead(desk.letter).button.label == "通知書を発出"

@@ -11,7 +11,7 @@ from disclosures.letters.services.issuance import issue_letter
 from disclosures.models import OutcomeKind
 from incidents.cases.services.reporting import cancel_incident
 from incidents.models import Statement, StatementKind
-from nerima_core.dispatches.errors import OtherStage
+from nerima_core.dispatches.errors import WrongStage
 from nerima_core.dispatches.models import Dispatch
 from nerima_core.dispatches.services import orphaned_drafts, upgrade
 from nerima_core.dispatches.services.after_issue import cancel_dispatch, correct_dispatch
@@ -85,7 +85,7 @@ def test_the_draft_of_a_cancelled_decision_is_dropped_with_its_request_for_appro
     assert (dispatch_of(desk.letter).status, desk.letter.stage) == ("dropped", "dropped")
     assert tasks(desk.head, "papers_to_approve") == []
     assert "取りやめました" in Notice.objects.filter(user=desk.clerk).get().text
-    with refused(OtherStage):
+    with refused(WrongStage):
         read_and_approve(dispatch, on=TODAY, actor=desk.head)
 
 

@@ -487,7 +487,7 @@ def entry_updates():
         registered_activity(department, name=name, responsible=department.head_title)
     department.store_as(SYSTEM, action="edit_organization", head_title="見本の担当課長")
     today = timezone.localdate()
-    cause, entries = queries.of_cause(queries.waiting(today), "organization")
+    cause, entries = queries.find_cause(queries.waiting(today), "organization")
     done = update_entries(cause=cause.key, chosen=[entries[-1].key], on=today, reason="見本", actor=SYSTEM)
     return [
         Page("entry_update_list", "kokai-tanto"),

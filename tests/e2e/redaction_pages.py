@@ -1,6 +1,6 @@
 """写しの作成: a document that is being blacked out, and one whose copy waits for its check."""
 
-from disclosures.redaction.copy_status import Draft
+from disclosures.redaction.copy_status import RedactionState
 from nerima_core.organization.models import Department, User
 from tests.disclosures.redaction.records import a_document, finished, submitted, with_original
 from tests.e2e.page import Page
@@ -32,7 +32,7 @@ def redaction():
         *[Page(name, "kokai-tanto", [begun.pk]) for name in names],
         Page("view_document", "shuno-tanto", [begun.pk]),
         Page("remove_original", "shuno-tanto", [begun.pk, begun.originals.get().pk]),
-        Page("edit_withheld_part", "kokai-tanto", [begun.pk, Draft(begun).basis.parts[0].row]),
+        Page("edit_withheld_part", "kokai-tanto", [begun.pk, RedactionState(begun).basis.parts[0].row]),
         Page("edit_redaction", "kokai-tanto", [done.pk]),
         *[Page(name, "kokai-kacho", [done.pk]) for name in ("view_copy", "return_copy")],
     ]

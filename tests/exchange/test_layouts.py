@@ -246,4 +246,4 @@ def test_operations_hold_for_the_next_file_by_what_its_rows_are_and_not_by_where
     later = book(
         [head, *ROWS, ["見本給付", "保育課", "R3.4.1"], ["見本貸付", "住宅課", "R3.4.1"], line, ["担当者確認済 4件"]]
     )
-    assert column("廃止年月日", later, operations=saved_mappings.lasting(first)) == ["", "", "", "R5.4.1"]
+    assert column("廃止年月日", later, operations=saved_mappings.reusable_operations(first)) == ["", "", "", "R5.4.1"]

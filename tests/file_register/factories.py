@@ -14,7 +14,7 @@ from registry.file_register.services.drafting import create_personal_file, edit_
 from registry.file_register.services.publishing import publish_file_entry
 from registry.file_register.services.steps import register_personal_file, revise_personal_file
 from registry.filing.procedure import transitions
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 from tests.organization.factories import DepartmentFactory, person
 
 STARTS = date(2023, 4, 1)
@@ -81,21 +81,21 @@ def withdrawn_file(department: Department | None = None, **values: Any) -> Perso
 
 def awaiting_file(department: Department | None = None, **values: Any) -> PersonalFileVersion:
     """課長承認待ち."""
-    return transitions.submit(file_draft(department, **values), actor=SYSTEM, to=ActivityStatus.AWAITING_HEAD)
+    return transitions.submit(file_draft(department, **values), actor=SYSTEM, to=FilingStatus.AWAITING_HEAD)
 
 
 MAKERS = {
-    ActivityStatus.AWAITING_HEAD: awaiting_file,
-    ActivityStatus.DRAFT: file_draft,
-    ActivityStatus.SUBMITTED: submitted_file,
-    ActivityStatus.REGISTERED: registered_file,
-    ActivityStatus.WITHDRAWN: withdrawn_file,
+    FilingStatus.AWAITING_HEAD: awaiting_file,
+    FilingStatus.DRAFT: file_draft,
+    FilingStatus.SUBMITTED: submitted_file,
+    FilingStatus.REGISTERED: registered_file,
+    FilingStatus.WITHDRAWN: withdrawn_file,
 }
 
 
 def file_in(status: str, department: Department | None = None, **values: Any) -> PersonalFileVersion:
     """A version in `status`."""
-    return MAKERS[ActivityStatus(status)](department, **values)
+    return MAKERS[FilingStatus(status)](department, **values)
 
 
 def change_of(version: PersonalFileVersion, **values: Any) -> PersonalFileVersion:

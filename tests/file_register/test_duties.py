@@ -11,7 +11,7 @@ from registry.file_register.duties import DutyKind
 from registry.file_register.models import PersonalFileVersion, PublishedState
 from registry.file_register.services.publishing import correct_file_entry, remove_file_entry
 from registry.file_register.services.steps import abolish_personal_file
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 from tests.file_register.factories import changed_file, counted, entry_of_old, policy, published, registered_file
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory
 from tests.wards import shared
@@ -107,7 +107,7 @@ def test_the_lists_filter_finds_exactly_the_files_that_have_a_duty(department):
             entry_of_old(version, register=register)
         if persons == "1,000人":
             changed_file(version, date(2026, 4, 1), scope="教職員")
-    rows = PersonalFileVersion.objects.as_of(DAY).filter(status=ActivityStatus.REGISTERED)
+    rows = PersonalFileVersion.objects.as_of(DAY).filter(status=FilingStatus.REGISTERED)
     for small in [True, False, None]:
         with rolled_back(small):
             if small is not None:

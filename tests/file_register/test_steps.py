@@ -6,7 +6,7 @@ import pytest
 from django.urls import reverse
 
 from nerima_core.organization.rules import NotPermitted
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 from tests.file_register.factories import file_in
 from tests.file_register.steps import STEPS
 from tests.records.cast import all_but
@@ -15,7 +15,7 @@ from tests.wards import shared
 from tests.writes import refused, rolled_back, trail_breaks
 
 pytestmark = pytest.mark.django_db
-_rows, ward = shared(lambda: SmallWard(file_in, *ActivityStatus.values, with_layouts=True))
+_rows, ward = shared(lambda: SmallWard(file_in, *FilingStatus.values, with_layouts=True))
 each_step = pytest.mark.parametrize(("action", "step"), STEPS.items(), ids=STEPS)
 
 
@@ -28,7 +28,7 @@ def test_is_open_to_its_people_and_leaves_their_names_in_the_trail(action, step,
 
 
 def test_is_refused_from_every_other_state(ward):
-    for (action, step), status in product(STEPS.items(), ActivityStatus.values):
+    for (action, step), status in product(STEPS.items(), FilingStatus.values):
         if status not in step.states:
             with rolled_back((action, status)), refused(NotPermitted):
                 step.take(ward.versions[status], ward.people[step.people[-1]])

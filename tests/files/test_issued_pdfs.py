@@ -110,11 +110,11 @@ def test_one_with_personal_data_is_sealed_outlives_a_change_of_keys_and_goes_wit
 def test_the_size_of_a_sealed_file_does_not_tell_one_name_from_another():
     key = CaseKey.objects.create()
     contents = [b"", b"%PDF\x80\x00", bytes(40_000), b"\x80" * (encryption.BLOCK - 1)]
-    sealed = [encryption.seal(content, key) for content in contents]
+    sealed = [encryption.encrypt_padded(content, key) for content in contents]
     assert len({len(one) for one in sealed}) == 1
-    assert [encryption.unseal(one, key, "通知書") for one in sealed] == contents
+    assert [encryption.decrypt_padded(one, key, "通知書") for one in sealed] == contents
     with pytest.raises(ContentChanged):
-        encryption.unseal(sealed[0], CaseKey.objects.create(), "通知書")
+        encryption.decrypt_padded(sealed[0], CaseKey.objects.create(), "通知書")
 
 
 def test_a_damaged_or_lost_file_is_said_and_not_printed_again(paper, issue, tmp_path):
@@ -139,7 +139,7 @@ def test_what_the_store_refused_at_the_commit_is_kept_later(paper, issue, monkey
         assert issue().file is None
         with pytest.raises(StoreAway):
             paper.download()  # no PDF goes out that is not kept
-    (paper.download if catches_up == "download" else issued_pdfs.print_owed)()
+    (paper.download if catches_up == "download" else issued_pdfs.render_outstanding)()
     assert issued_pdfs.content_of(KeptPaper.objects.get()) == paper.download()
     assert StoredFile.objects.count() == 1
 
@@ -149,7 +149,7 @@ def test_housekeeping_prints_nothing_for_an_issue_that_another_replaced_or_whose
     issued_pdfs.keep(CODE, paper.row, actor=SYSTEM)
     issued_pdfs.keep(CODE, paper.row, actor=SYSTEM, key=key)
     key.erase(timezone.now())
-    issued_pdfs.print_owed()
+    issued_pdfs.render_outstanding()
     assert paper.prints == 0
 
 

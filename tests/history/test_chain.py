@@ -34,7 +34,7 @@ def faults(anchor=None):
 
 def tamper(*statements):
     """Plain SQL by somebody who owns the tables, the triggers of those that it names put away and back."""
-    named = triggers.standing(connection) & set(re.findall(r"\w+", " ".join(statements)))
+    named = triggers.protected_tables(connection) & set(re.findall(r"\w+", " ".join(statements)))
     with connection.cursor() as cursor:
         for table in named:
             on = f" ON {table}" if connection.vendor == "postgresql" else ""

@@ -7,7 +7,7 @@ from django.db import transaction
 from django.db.models import Exists, OuterRef
 from django.db.models.functions import ExtractYear
 
-from nerima_core.history.result_cache import Probes, ResultCache
+from nerima_core.history.result_cache import ExistenceCache, ResultCache
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.notices.services import tell
@@ -49,7 +49,7 @@ def test_it_is_computed_again_after_a_change_of_its_own_tables_alone(django_asse
 @pytest.mark.both_engines
 @pytest.mark.django_db(transaction=True)
 def test_probes_ask_again_only_what_a_write_has_touched_and_an_enclosing_result_follows(django_assert_num_queries):
-    department, probes, outer = DepartmentFactory(), Probes(), ResultCache()
+    department, probes, outer = DepartmentFactory(), ExistenceCache(), ResultCache()
     asked = sections, users, _ = Department.objects.all(), User.objects.all(), Assignment.objects.none()
 
     def count():

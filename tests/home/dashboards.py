@@ -21,7 +21,7 @@ class Group:
 
 def groups(user, day=None, only=""):
     """The user's groups on `day`; `only` those whose code begins so."""
-    sources, by_code = queries.offered(user, day or timezone.localdate()), {}
+    sources, by_code = queries.sources_offered_to(user, day or timezone.localdate()), {}
     for found in queries.find(one for one in sources if one.code.startswith(only)):
         source = found.source
         group = by_code.setdefault(source.code, Group(source, source.code, str(source.list_url)))

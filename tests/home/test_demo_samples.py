@@ -29,7 +29,7 @@ from nerima_core.web.tasks import TaskSource
 from nerima_core.web.tasks.queries import dues
 from nerima_privacy.home.demo.loading import finish
 from nerima_privacy.home.first_run.open_settings import SETTINGS
-from nerima_privacy.home.inbox import by_department, inbox_of
+from nerima_privacy.home.inbox import inbox_of, tasks_by_department
 from nerima_privacy.reports.annual import annual_report
 from nerima_privacy.reports.corrections import corrections
 from nerima_privacy.reports.facts import STOCKS
@@ -172,7 +172,7 @@ def tasks_on_home(user, today):
     for pile in inbox_of(user, today):
         for row in pile.rows:
             if row.folded:
-                for _, rows in by_department(user, today, row.source.code, folded=row):
+                for _, rows in tasks_by_department(user, today, row.source.code, folded=row):
                     yield from rows
             else:
                 yield row

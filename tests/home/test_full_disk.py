@@ -78,4 +78,4 @@ def test_an_input_output_error_of_sqlite_is_blamed_on_the_disk_only_where_that_i
 
 def test_a_sheet_is_printed_even_where_it_cannot_be_kept_for_the_next_time(monkeypatch):
     monkeypatch.setattr("django.core.cache.backends.filebased.tempfile.mkstemp", no_room)
-    assert pdf_cache.once(["a sheet that nobody has printed"], lambda: b"%PDF") == b"%PDF"
+    assert pdf_cache.get_or_render(["a sheet that nobody has printed"], lambda: b"%PDF") == b"%PDF"

@@ -13,7 +13,7 @@ from django.utils import timezone
 from nerima_core.common.municipality import Municipality
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department, Role
-from nerima_core.printing.layout_localization import worded
+from nerima_core.printing.layout_localization import localized_seeds
 from nerima_core.printing.layouts import read_seeds, reword_layouts
 from nerima_core.printing.models import SheetLayout
 from registry.records.papers.layouts import offered
@@ -24,8 +24,10 @@ LEFT = re.compile(r"練馬|豊玉|条例第\d|条関係|(?<![{宿])区(?! ?分)"
 
 def test_the_model_ward_keeps_its_seeds_and_a_town_has_none_of_its_words():
     seeds = read_seeds()
-    assert worded(seeds, Municipality("練馬区")) == seeds
-    for_town = [seed for seed in worded(seeds, Municipality("余市町", "町")) if seed["wording"].get("ward") != "新宿区"]
+    assert localized_seeds(seeds, Municipality("練馬区")) == seeds
+    for_town = [
+        seed for seed in localized_seeds(seeds, Municipality("余市町", "町")) if seed["wording"].get("ward") != "新宿区"
+    ]
     text = json.dumps(for_town, ensure_ascii=False, default=str)
     assert LEFT.findall(text) == []
     assert "余市町プレスリリース" in text

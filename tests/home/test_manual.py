@@ -130,7 +130,7 @@ def test_the_manual_neither_speaks_of_a_module_that_is_off_nor_links_to_it(shown
     alone = [every.keys() - {code, *module.needs[:1]} for code, module in every.items()]
     for off in [*({code} for code in every), *alone, GROUPS["records"], every]:
         shown = shown_without(off)
-        said = {slug: features.words_off_in(NAMESAKES.sub("", text)) for slug, text in shown.items()}
+        said = {slug: features.disabled_terms_in(NAMESAKES.sub("", text)) for slug, text in shown.items()}
         assert {slug: words for slug, words in said.items() if words} == {}, off
         text = "".join(shown.values())
         assert set(re.findall(r'href="/manual/([\w-]+)/"', text)) <= shown.keys(), off

@@ -14,7 +14,7 @@ from nerima_core.search import queries
 from nerima_privacy.home import searching
 from registry.activities.models import ActivityVersion
 from registry.activities.services import register_activity
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 from tests.file_register.factories import changed_file, registered_file
 from tests.organization.factories import DepartmentFactory, person
 from tests.registry.factories import activity_draft, registered_activity, submitted_change_of
@@ -184,7 +184,7 @@ def test_when_nothing_is_in_force_the_last_that_was_is_shown_not_what_comes(cler
     first.save_as(SYSTEM, action="load_demo")
     ActivityVersion(
         activity=first.activity, department=department, name="始まる業務", valid_from=today + timedelta(days=9),
-        status=ActivityStatus.REGISTERED, replaces=first,
+        status=FilingStatus.REGISTERED, replaces=first,
     ).save_as(SYSTEM, action="load_demo")  # fmt: skip
     assert [title for _, title, _ in shown(clerk.get(URL, {"q": "業務"}))] == ["終わった業務"]
 

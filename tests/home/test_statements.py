@@ -13,7 +13,7 @@ from django.utils import timezone
 from pytest_django import DjangoDbBlocker
 
 from nerima_core.common.paging import PER_PAGE
-from nerima_core.history.query_dependencies import named_in
+from nerima_core.history.query_dependencies import columns_read_by
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role, User
 from nerima_core.search.writing import renew_waiting
@@ -274,7 +274,7 @@ def test_the_memo_sees_every_column_that_sqlite_reads_for_the_pages_that_are_kep
         read.clear()
         result = execute(sql, *rest)
         if sql.startswith("SELECT"):
-            unseen.update(one for one in read - named_in(sql) if one[0] in tables)
+            unseen.update(one for one in read - columns_read_by(sql) if one[0] in tables)
         return result
 
     tables = set(connection.introspection.table_names())

@@ -16,8 +16,8 @@ from nerima_core.web.tasks import Task, TaskSource, queries, register
 from nerima_core.web.tasks.queries import OpenTasks
 from nerima_core.web.tasks.registry import sources_for
 from nerima_privacy.home import shortcuts
-from nerima_privacy.home.inbox import _arranged, _read
-from nerima_privacy.home.worklist.week import folds, sections
+from nerima_privacy.home.inbox import _build_inbox, _read
+from nerima_privacy.home.worklist.week import collapsible_sections, sections
 from registry.filing.procedure import transitions
 from tests.client import Client
 from tests.incidents.factories import reported
@@ -44,7 +44,7 @@ def inbox(monkeypatch):
         for one in found:
             one.source.tasks, one.source.memo = list, ""
         monkeypatch.setattr(queries, "find_own", lambda sources, key: found)
-        return _arranged(_read([], room), room)
+        return _build_inbox(_read([], room), room)
 
     return of
 
@@ -77,7 +77,7 @@ def test_rows_are_what_is_late_due_this_week_or_under_review_and_the_rest_is_fol
         ("今週（6月5日まで）", [(0, 1), (4, 1)]),
         ("審査・承認待ち", [(14, 1)]),
     ]
-    assert [(fold.kind, fold.total, fold.nearest_day) for fold in folds(own)] == [
+    assert [(fold.kind, fold.total, fold.nearest_day) for fold in collapsible_sections(own)] == [
         ("請求・事故・苦情", 2, date(2026, 6, 9)),
         ("台帳・手続", 1, date(2026, 7, 1)),
         ("データの整備", 1, None),
@@ -143,7 +143,7 @@ def test_only_urgent_work_of_friday_is_late_on_monday(inbox, code, days):
 def test_many_alike_share_a_row_that_holds_none_of_a_later_week(inbox):
     own = inbox(source("inspections", range(-20, 70))).own
     assert headed(own) == [("期限超過", [(-20, 25)])]
-    assert ([fold.total for fold in folds(own)], own.more) == ([65], 0)
+    assert ([fold.total for fold in collapsible_sections(own)], own.more) == ([65], 0)
 
 
 def test_two_kinds_of_records_that_end_in_numbers_are_both_counted(inbox):
@@ -162,7 +162,7 @@ def test_no_legal_deadline_within_a_week_is_folded_shared_or_cut_off(inbox, code
     own = inbox(source(code, range(-4, 30)), *late).own
     legal = [(row.days, row.size) for row in own.current.rows if row.source.code == code]
     assert legal == [(days, 1) for days in range(-4, 8)]
-    assert [fold.total for fold in folds(own)] == [22]
+    assert [fold.total for fold in collapsible_sections(own)] == [22]
 
 
 def test_what_has_no_room_is_counted_and_hides_no_other_source(inbox):
@@ -259,7 +259,7 @@ def test_each_role_finds_its_ways_to_start(client):
 
     clerk, office = person(Role.CLERK), person(Role.OFFICE)
     assert buttons(clerk) == {}
-    assert [tile.url for tile in shortcuts.starts(clerk)] == [
+    assert [tile.url for tile in shortcuts.filing_shortcuts(clerk)] == [
         *map(reverse, ["create_activity", "create_personal_file", "choose_change"]),
         *(
             f"{reverse('find_procedures')}?kind={code}"
@@ -268,7 +268,7 @@ def test_each_role_finds_its_ways_to_start(client):
         reverse("find_procedures"),
         reverse("report_incident"),
     ]
-    assert shortcuts.starts(office) == []
+    assert shortcuts.filing_shortcuts(office) == []
     assert buttons(person(Role.SECRETARIAT)) == {"会議を登録": ""}
     assert "管理サイト" in buttons(person(Role.ADMIN))
     assert buttons(office) == {"事故を報告": "btn-d", "請求を受付": ""}

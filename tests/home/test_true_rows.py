@@ -85,12 +85,14 @@ def test_a_contract_that_nobody_chose_stays_with_the_clerk(department):
     for name in ("選択した委託", "残した委託"):
         contracts.contract(department, name)
     chosen, left = yearly_contracts.contracts_of(department, contracts.TODAY)
-    marks = {contract.record.pk: renewals.Mark("renew", "", *contract.next_period) for contract in (chosen, left)}
+    marks = {
+        contract.record.pk: renewals.RenewalInput("renew", "", *contract.next_period) for contract in (chosen, left)
+    }
     batch = renewals.renew_contracts(department, marks=marks, lock=0, actor=clerk)
-    marks[left.record.pk] = renewals.Mark("", "", *left.next_period)
+    marks[left.record.pk] = renewals.RenewalInput("", "", *left.next_period)
     batch = renewals.renew_contracts(department, marks=marks, lock=batch.lock, actor=clerk)
     renewals.request_renewal(batch, actor=clerk)
-    assert list(yearly_contracts.pending(contracts.TODAY)) == [chosen.record]
+    assert list(yearly_contracts.pending_renewals(contracts.TODAY)) == [chosen.record]
     (task,) = tasks(clerk, "renewals")
     assert (task.is_awaited, "外部委託1件" in task.detail) == (False, True)
 

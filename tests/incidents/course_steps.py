@@ -32,7 +32,7 @@ from incidents.models.choices import NoticeExemption
 from incidents.models.quantities import PERSONS
 from incidents.models.statements import DUTY_PAPERS, LEAK_REPORTS
 from incidents.public_explanation.facts import source_of
-from incidents.public_explanation.text_suggestions import offers_for
+from incidents.public_explanation.text_suggestions import suggested_texts
 from incidents.publication.publishing import Period
 from incidents.publication.services import postings, publishing
 from incidents.spreading.addressees import Whom
@@ -233,7 +233,7 @@ class IncidentSteps(Sending, Course):
         """The office writes its own words, and `copies` what is offered for one part."""
         items = [*self.memory.items, *["個人番号"] * bool(case.has_my_number)]
         parts = OWN_TEXTS | {"data_items": "、".join(items), "cause": self.memory.cause or "調査中"}
-        if copies and (offered := offers_for(source_of(case), self.today)[copies]):
+        if copies and (offered := suggested_texts(source_of(case), self.today)[copies]):
             parts[copies] = offered
         version = confirmed(case, self.today, count_labels={}, rereads=ticks, **parts)
         self.note_account(parts, version.ticked_parts if ticks else [])

@@ -17,14 +17,14 @@ from incidents.duties.standing import duties_of
 from incidents.follow_up_notices.services import record_paper
 from incidents.models import AccountVersion, DutyReply, Incident, IncidentKind, Spread, Statement
 from incidents.public_explanation.audience_texts import READINGS
-from incidents.public_explanation.checks import doubts_about
-from incidents.public_explanation.facts import source_of, typed_labels
-from incidents.public_explanation.services import Answer, Wording, confirm_account, put_on_page, version_from
+from incidents.public_explanation.checks import explanation_warnings
+from incidents.public_explanation.facts import entered_count_labels, source_of
+from incidents.public_explanation.services import Answer, ExplanationInput, confirm_account, put_on_page, version_from
 from incidents.public_explanation.status import explanation_status
-from incidents.public_explanation.text_suggestions import offers_for
+from incidents.public_explanation.text_suggestions import suggested_texts
 from incidents.public_explanation.versions import HARMED, INVESTIGATED, PublicExplanation
 from incidents.publication.publishing import is_published
-from incidents.rereading.paper_marks import marks_of
+from incidents.rereading.paper_marks import outdated_sections
 from incidents.rereading.services import reread_statement
 from incidents.spreading.addressees import Whom
 from incidents.spreading.services.spreading import open_spread
@@ -113,13 +113,13 @@ def confirmed(
     incident.refresh_from_db()
     source = source_of(incident)
     standing = explanation_status(incident)
-    texts = {name: text or "見本の文です。" * (name in _NEEDED) for name, text in offers_for(source, on).items()}
+    texts = {name: text or "見本の文です。" * (name in _NEEDED) for name, text in suggested_texts(source, on).items()}
     texts |= {"summary": incident.summary, "cause": texts["cause"] or "調査中", "contact": CONTACT}
     if incident.secondary_damage in HARMED:
         texts["damage_note"] = texts["damage_note"] or "見本の文です。"
-    labels = {word: word for word in typed_labels(source.counts)}
-    wording = Wording(texts | parts, labels if count_labels is None else count_labels, damage=INVESTIGATED)
-    doubts = doubts_about(PublicExplanation.of(version_from(wording, source, standing)), source, standing)
+    labels = {word: word for word in entered_count_labels(source.counts)}
+    wording = ExplanationInput(texts | parts, labels if count_labels is None else count_labels, damage=INVESTIGATED)
+    doubts = explanation_warnings(PublicExplanation.of(version_from(wording, source, standing)), source, standing)
     answers = dict.fromkeys(READINGS, Answer(tells, "見本の理由"))
     wording = replace(wording, checked=[doubt.key for doubt in doubts if rereads or not doubt.part], answers=answers)
     version = confirm_account(incident, wording=wording, on=on, actor=SYSTEM)
@@ -131,7 +131,7 @@ def confirmed(
 
 def ticked(paper: Statement) -> list[str]:
     """Keep the outdated texts of a draft as they are, and return the keys of their sections."""
-    keys = [mark.key for mark in marks_of(Statement.objects.get(pk=paper.pk))]
+    keys = [mark.key for mark in outdated_sections(Statement.objects.get(pk=paper.pk))]
     if keys:
         reread_statement(paper, keys=keys, actor=SYSTEM)
     return keys

@@ -293,7 +293,7 @@ def test_the_yearly_table_dates_a_state_by_the_month_in_which_it_was_first_confi
         confirmed(incident, **given)
         return as_it_stands(YearlyTable(fiscal_year=fiscal_year.of(TODAY)))["rows"][0]["summary"].splitlines()[-1]
 
-    searching = f"捜索中です。（{occurrence.month_words(TODAY)}時点）"
+    searching = f"捜索中です。（{occurrence.format_month(TODAY)}時点）"
     assert last_line(state="捜索中です。") == searching
     assert last_line(state="捜索中です。", title="別の件名", on=later) == searching
-    assert last_line(state="見つかりました。", on=later) == f"見つかりました。（{occurrence.month_words(later)}時点）"
+    assert last_line(state="見つかりました。", on=later) == f"見つかりました。（{occurrence.format_month(later)}時点）"

@@ -6,11 +6,11 @@ import pytest
 from django.db import DEFAULT_DB_ALIAS
 from django.urls import reverse
 
-from incidents.cases.reopened_duties import outdated
+from incidents.cases.reopened_duties import outdated_yearly_tables
 from incidents.duties.standing import duties_of
 from incidents.models import FactRecord, Incident, ReleasePosting, Statement, Telling, YearlyTable
 from incidents.public_explanation.months import page_month
-from incidents.public_explanation.status import AccountNotReady, explanation_status, require_account
+from incidents.public_explanation.status import AccountNotReady, explanation_status, require_explanation
 from incidents.statements.paper_kind import STATEMENTS
 from incidents.upgrading import after_migrate
 from nerima_core.common.wareki import PartialDate
@@ -97,7 +97,7 @@ def test_a_change_since_a_paper_stays_a_task_only_if_it_was_one(people, values, 
     draft = incident.accounts.get()
     assert (draft.number, draft.title, draft.summary, draft.cause) == (None, "紛失", "名簿を紛失しました。", "")
     with pytest.raises(AccountNotReady):
-        require_account(incident)
+        require_explanation(incident)
     change(incident, cause="置き忘れ")
     assert owed() == ["account"]
     confirmed(incident)
@@ -148,10 +148,10 @@ def test_an_issued_table_stays_as_true_as_it_was_and_a_later_import_is_confirmed
     table = as_released(YearlyTable(fiscal_year=2024, issued_on=TODAY, printed={"rows": [row]}))
     imported = reported(occurred_on="R5.5.10")
     after_migrate(DEFAULT_DB_ALIAS)
-    assert outdated([table]) == []
+    assert outdated_yearly_tables([table]) == []
     assert not imported.accounts.exists()
     change(incident, "3名分")
-    assert outdated([table]) == [table]
+    assert outdated_yearly_tables([table]) == [table]
 
 
 def test_an_exemption_keeps_the_count_that_it_was_decided_for(people):

@@ -12,7 +12,7 @@ from incidents.models.quantities import count_words
 from incidents.publication import sheets
 from incidents.publication.services.publishing import decide_publication, publish_incident
 from incidents.statements.forms import CompleteStatementForm
-from incidents.statements.report_previews import completed
+from incidents.statements.report_previews import preview_with_input
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.reports import incident_table
@@ -190,7 +190,7 @@ def test_the_desks_preview_of_a_paper_has_the_count_that_is_being_entered(office
         exactly("150") | {"paper_day": str(TODAY), "lock": paper.lock}, statement=paper, actor=officer
     )
     assert form.is_valid()
-    _row, sections = completed(paper, form.arguments())
+    _row, sections = preview_with_input(paper, form.arguments())
     assert [one.text for one in sections if one.key == "persons"] == ["150名分"]
 
 

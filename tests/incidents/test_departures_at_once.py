@@ -3,7 +3,7 @@
 import pytest
 
 from incidents.models import Statement
-from incidents.statements.backdated_drafts import begin_left_report
+from incidents.statements.backdated_drafts import draft_already_sent_report
 from nerima_core.history.write_context import SYSTEM
 from tests.incidents.test_case_page import TODAY, leak
 from tests.records.test_at_once import all_at_once
@@ -23,5 +23,5 @@ def test_they_get_one_draft():
         "on": TODAY,
         "actor": SYSTEM,
     }
-    results = all_at_once(lambda number: begin_left_report(incident, **given))
+    results = all_at_once(lambda number: draft_already_sent_report(incident, **given))
     assert set(results) == {Statement.objects.get()}

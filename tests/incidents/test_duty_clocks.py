@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 from incidents.duties.clocks import deadlines
 from incidents.models import Statement, StatementKind
-from nerima_core.common.breach_rules import BY_CODE, Law, clocks, counted
+from nerima_core.common.breach_rules import BY_CODE, Law, clocks, deadlines_under
 from nerima_core.common.working_days import is_closed
 
 PROMPT, FINAL = StatementKind.PROMPT, StatementKind.FINAL
@@ -34,7 +34,7 @@ def test_a_clock_tells_its_days_and_why_the_last_one_moved():
 
 
 def test_the_case_of_the_mockup_before_the_law_counts_the_same_days():
-    clock = counted(date(2021, 11, 30), Law.ACT, [])
+    clock = deadlines_under(date(2021, 11, 30), Law.ACT, [])
     assert clock.prompt_by == (date(2021, 12, 2), date(2021, 12, 4))
     assert (clock.final_by, clock.final_reason) == (date(2022, 1, 4), "30日目の12月29日（水）は閉庁日のため翌開庁日")
 

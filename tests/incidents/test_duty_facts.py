@@ -7,7 +7,7 @@ from hypothesis import strategies as st
 from incidents.duties.asking import QUESTIONS
 from incidents.duties.facts import persons_of, suggest
 from incidents.models import Certainty, Counted, DutyReply, Incident, Quantity
-from nerima_core.common.breach_rules import BY_CODE, HEADS
+from nerima_core.common.breach_rules import BY_CODE, REPORT_CRITERIA
 
 YES, NO, UNKNOWN = DutyReply.YES, DutyReply.NO, DutyReply.UNKNOWN
 
@@ -89,14 +89,14 @@ def test_whether_somebody_meant_harm_is_for_people_to_judge():
 
 
 def test_the_heads_of_my_number_follow_from_my_number():
-    heads = [head for head in HEADS if head.code.startswith("mynumber")]
+    heads = [head for head in REPORT_CRITERIA if head.code.startswith("mynumber")]
     assert {suggest(head, case(number=False), [persons(500)]).reply for head in heads} == {NO}
     assert {suggest(head, case(), [persons(500)]).reply for head in heads} == {UNKNOWN}
     assert [suggest(head, case(number=True), [persons(101)]).reply for head in heads] == [UNKNOWN] * 3 + [YES]
 
 
 def test_what_is_encrypted_well_falls_under_no_head_of_either_law():
-    for head in HEADS:
+    for head in REPORT_CRITERIA:
         told = suggest(head, case(care=True, number=True, encrypted=True), [persons(500)])
         assert (told.reply, "第1号かっこ書" in told.why) == (NO, True)
 

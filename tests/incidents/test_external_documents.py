@@ -12,8 +12,8 @@ from incidents.cases.services.measures import edit_measures
 from incidents.external_documents.drafts import former_words
 from incidents.models import Incident, Statement, StatementKind
 from incidents.public_explanation.facts import source_of
-from incidents.public_explanation.status import AccountNotReady, account_url
-from incidents.public_explanation.text_suggestions import offers_for
+from incidents.public_explanation.status import AccountNotReady, explanation_url
+from incidents.public_explanation.text_suggestions import suggested_texts
 from incidents.statements import services
 from incidents.statements.checks import finished_page
 from incidents.statements.contacts import contact_on
@@ -129,7 +129,7 @@ def test_a_new_paper_and_a_stored_draft_lead_to_the_account_that_they_lack(offic
         (stored.save_as(SYSTEM, action="load_demo").get_absolute_url(), "最新の内容を反映", {}),
     ):
         user.page = user.open(url)
-        assert user.click(label, **typed).page.url == account_url(incident, RELEASE)
+        assert user.click(label, **typed).page.url == explanation_url(incident, RELEASE)
 
 
 def test_a_letter_to_a_guardian_can_be_sent_as_it_is(officer):
@@ -367,7 +367,7 @@ def test_a_contact_from_before_a_reorganization_does_not_go_out(officer, typed, 
     reorganize([old], heirs, on=TODAY, actor=SYSTEM, reason="改正")
     with refused(AccountNotReady, match="組織改正"):
         issued(release, TODAY)
-    confirm(incident, contact=offers_for(source_of(fresh(incident)), TODAY)["contact"])
+    confirm(incident, contact=suggested_texts(source_of(fresh(incident)), TODAY)["contact"])
     assert texts(issued(release, TODAY, facts_checked=True))["contact"] == expected
 
 

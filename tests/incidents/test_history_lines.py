@@ -39,7 +39,7 @@ def test_a_judgement_names_the_article_that_changed():
     office.press(form, form.primary()[0], same | {"reply_rule43-1": "yes"})
     (line,) = own_lines(office, incident)
     told = line.subject + "".join(change.label for change in line.changes)
-    assert {head.code for head in breach_rules.HEADS if head.article in told} == {"rule43-1"}
+    assert {head.code for head in breach_rules.REPORT_CRITERIA if head.article in told} == {"rule43-1"}
 
 
 def test_saving_a_paper_is_one_line():

@@ -120,7 +120,7 @@ def test_a_wrong_call_is_told_in_words(arguments, words):
 
 
 def test_more_than_a_hundred_persons_are_a_hundred_and_one():
-    assert [head.more_than for head in breach_rules.HEADS if head.more_than] == [100, 1000, 100]
+    assert [head.more_than for head in breach_rules.REPORT_CRITERIA if head.more_than] == [100, 1000, 100]
 
 
 DAYS = st.dates(min_value=date(2023, 4, 1), max_value=date(2040, 12, 31))

@@ -8,7 +8,7 @@ from django.urls import reverse
 
 from incidents.models import StatementKind
 from incidents.public_explanation.facts import source_of
-from incidents.public_explanation.text_suggestions import offers_for
+from incidents.public_explanation.text_suggestions import suggested_texts
 from incidents.statements.services import draft_statement
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
@@ -26,7 +26,7 @@ def test_no_page_or_paper_of_a_city_speaks_of_a_ward():
     section = DepartmentFactory(name="総務課", parent=OrganFactory(name="市長"))
     case, office = known(department=section), Client()
     office.force_login(person(Role.OFFICE, section, name="見本 担当"))
-    confirmed(case, contact=offers_for(source_of(case), date(2024, 5, 20))["contact"])
+    confirmed(case, contact=suggested_texts(source_of(case), date(2024, 5, 20))["contact"])
     given = {"law": "", "paper_day": date(2024, 5, 20), "actor": SYSTEM}
     papers = [
         draft_statement(case, kind=kind, **given).get_absolute_url()

@@ -13,7 +13,7 @@ from incidents.duties.services.duties import exempt_notice
 from incidents.duties.standing import duties_of
 from incidents.models import Counted, Incident, Publication, StatementKind
 from incidents.statements import checks
-from incidents.statements.text_merge import CONFLICT, merged
+from incidents.statements.text_merge import CONFLICT, merge_text
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import SYSTEM
@@ -164,7 +164,7 @@ def test_a_draft_takes_the_new_facts_and_keeps_what_was_typed(office):
     ],
 )
 def test_new_facts_are_merged_line_by_line(drafted_text, typed, now, result):
-    assert merged(*(text.replace(" ", "\n") for text in (drafted_text, typed, now))).split() == result.split()
+    assert merge_text(*(text.replace(" ", "\n") for text in (drafted_text, typed, now))).split() == result.split()
 
 
 def test_a_final_report_waits_for_every_head(office):

@@ -12,10 +12,10 @@ from incidents.duties.services.tellings import edit_telling, edit_tellings
 from incidents.duties.standing import duties_of
 from incidents.follow_up_notices.updates import updates_of
 from incidents.models import Incident, StatementKind, YearlyTable
-from incidents.occurrence import month_words
+from incidents.occurrence import format_month
 from incidents.public_explanation.facts import source_of
 from incidents.public_explanation.status import AccountNotReady, explanation_status
-from incidents.public_explanation.text_suggestions import offers_for
+from incidents.public_explanation.text_suggestions import suggested_texts
 from incidents.publication.services.publishing import decide_publication, publish_incident
 from incidents.publication.services.yearly_tables import NotReady, publish_yearly_table
 from incidents.publication.sheets import as_it_stands
@@ -98,7 +98,7 @@ def test_the_public_reads_the_offices_words_and_none_of_the_departments(office):
     page = public_page(published(incident))
     assert all(words in page for words in (*WORDS.values(), "全て回収しました。", "委託事業者", "3件"))
     (row,) = table_rows()
-    assert row["summary"] == f"通知書を別の方に郵送しました。\n全て回収しました。（{month_words(TODAY)}時点）"
+    assert row["summary"] == f"通知書を別の方に郵送しました。\n全て回収しました。（{format_month(TODAY)}時点）"
     listed = Client().get(reverse("public_register", args=["incidents"])).text
     assert "秘密" not in page + listed + str(row)
 
@@ -335,12 +335,12 @@ def test_the_offered_lines_of_one_day_stand_as_they_were_entered():
     event(incident, str(TODAY), "紛失")
     called(incident, 2)
     event(incident, str(TODAY), "発見")
-    lines = offers_for(source_of(incident), TODAY)["course"].splitlines()
+    lines = suggested_texts(source_of(incident), TODAY)["course"].splitlines()
     assert [line.partition("｜")[2][:2] for line in lines] == ["紛失", "対象", "発見"]
 
 
 def offered_course(incident):
-    return [line.partition("｜")[2] for line in offers_for(source_of(incident), TODAY)["course"].splitlines()]
+    return [line.partition("｜")[2] for line in suggested_texts(source_of(incident), TODAY)["course"].splitlines()]
 
 
 def test_lines_that_the_office_worded_in_1_0_0_are_offered_in_its_words_until_they_are_edited():

@@ -11,7 +11,7 @@ from incidents.public_explanation.facts import facts_of
 from incidents.public_explanation.status import AccountNotReady, explanation_status
 from incidents.public_explanation.versions import PARTS
 from incidents.rereading import topics
-from incidents.rereading.paper_marks import marks_of
+from incidents.rereading.paper_marks import outdated_sections
 from incidents.rereading.services import OutdatedTexts
 from incidents.statements import services
 from incidents.statements.draft_warnings import cautions_of
@@ -69,7 +69,7 @@ def report(incident, kind=PROMPT):
 
 def marked(paper):
     paper.refresh_from_db()
-    return [mark.key for mark in marks_of(paper)]
+    return [mark.key for mark in outdated_sections(paper)]
 
 
 def at(user, name, paper):
@@ -141,7 +141,7 @@ class TestReport:
 
     def test_an_edit_that_leaves_the_former_count_still_needs_the_tick(self, office):
         draft = report(changed(loss(), "180名分", summary=f"{LOST}警察に届け出た。"))
-        assert [(mark.changes, mark.counts) for mark in marks_of(draft)] == [([], [150])]
+        assert [(mark.changes, mark.counts) for mark in outdated_sections(draft)] == [([], [150])]
 
     def test_a_tick_lasts_into_the_next_report_until_a_fact_changes_again(self, office):
         incident = changed(loss(), "180名分")
@@ -167,7 +167,7 @@ class TestReport:
         correct_dispatch(papers.dispatch_of(first), on=TODAY, actor=SYSTEM)
         correction = services.refresh_statement(incident.statements.last(), on=TODAY, actor=SYSTEM)
         for draft in (correction, report(incident, FINAL)):
-            assert [mark.lines for mark in marks_of(draft)] == [["捜索を続けている。"]]
+            assert [mark.lines for mark in outdated_sections(draft)] == [["捜索を続けている。"]]
 
     def test_a_line_of_the_course_is_marked_when_the_day_is_corrected(self, office):
         incident = loss(summary="紛失した。")

@@ -10,7 +10,7 @@ from incidents.cases.services.measures import edit_measures
 from incidents.cases.services.reporting import accept_incident, reopen_incident
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, PublicationPolicy
-from incidents.public_explanation.services import Wording
+from incidents.public_explanation.services import ExplanationInput
 from incidents.public_explanation.status import explanation_status
 from incidents.simple_cases.services import NotPlain, settle_incident
 from nerima_core.history.errors import DomainError
@@ -58,7 +58,7 @@ def settled(incident, publication="", summary=SENTENCE):
     return settle_incident(
         incident,
         publication=publication,
-        wording=Wording({"summary": summary, "cause": CAUSE}),
+        wording=ExplanationInput({"summary": summary, "cause": CAUSE}),
         lock=incident.lock,
         on=TODAY,
         actor=SYSTEM,

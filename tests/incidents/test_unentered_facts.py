@@ -7,7 +7,7 @@ from django.template.loader import render_to_string
 
 from incidents.models import Incident, StatementKind
 from incidents.public_explanation.facts import source_of
-from incidents.public_explanation.text_suggestions import offers_for
+from incidents.public_explanation.text_suggestions import suggested_texts
 from nerima_core.common import municipality
 from nerima_core.history.fact_snapshots import ChangedFact
 from nerima_core.history.write_context import SYSTEM
@@ -44,7 +44,7 @@ def incident_of(reporter, *holders):
 
 
 def offered_contact(incident):
-    return offers_for(source_of(incident), TODAY)["contact"].splitlines()[0]
+    return suggested_texts(source_of(incident), TODAY)["contact"].splitlines()[0]
 
 
 @pytest.mark.parametrize(

@@ -20,7 +20,7 @@ from nerima_core.notices import delivery, queue
 from nerima_core.notices.services import tell
 from nerima_core.organization.models import Role
 from nerima_privacy.operations.diagnosis.mail import check_mail
-from nerima_privacy.operations.diagnosis.report import left_after_upgrade
+from nerima_privacy.operations.diagnosis.report import post_upgrade_problems
 from tests.configuring import configure
 from tests.notices.test_notices import mailed
 from tests.organization.factories import person
@@ -411,4 +411,4 @@ def test_without_tls_the_password_stays_here_the_mail_waits_and_the_remedy_is_na
     (finding,) = check_mail()
     assert ("AUTH" in server.commands, server.messages, queue.backlog(timezone.now()).mails) == (False, [], 1)
     assert (remedy in finding.message, finding.is_warning) == (True, False)
-    assert [finding.message] in [result.messages for result in left_after_upgrade()]
+    assert [finding.message] in [result.messages for result in post_upgrade_problems()]

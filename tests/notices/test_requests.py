@@ -14,7 +14,7 @@ from nerima_core.notices.services import tell
 from nerima_core.organization.models import Role, User
 from nerima_core.organization.permissions.notified_actions import OUTCOMES
 from nerima_core.web.tasks import reminders
-from nerima_core.web.tasks.notices import read_done
+from nerima_core.web.tasks.notices import mark_done_notices_read
 from nerima_core.web.tasks.registry import sources_for
 from registry.filing.procedure import transitions
 from registry.records.proposals.services.steps import request_approval
@@ -56,9 +56,9 @@ def test_a_return_is_read_once_it_is_handed_in_again_and_so_is_a_reminder_of_sev
     first, second = (transitions.submit(activity_draft(section), actor=clerk) for _ in range(2))
     reminders.send_all(today)
     transitions.send_back(first, reason="不備", actor=officer)
-    assert (read_done(today), len(unread(clerk)), len(unread(officer))) == (0, 1, 1)
+    assert (mark_done_notices_read(today), len(unread(clerk)), len(unread(officer))) == (0, 1, 1)
     transitions.send_back(second, reason="不備", actor=officer)
-    assert (read_done(today), len(unread(clerk)), unread(officer)) == (1, 2, [])
+    assert (mark_done_notices_read(today), len(unread(clerk)), unread(officer)) == (1, 2, [])
     transitions.submit(first, actor=clerk)
     reminders.send_hourly(today)
     assert [text for text in unread(clerk) if "差し戻" in text] == [f"業務「{second.name}」が差し戻されました。"]
@@ -84,5 +84,5 @@ def test_what_one_act_tells_a_user_is_one_notice_without_what_was_rolled_back():
             tell(user, text, "/first/" if "受理" in text else "/second/", [("to_register", version)] * ("受理" in text))
     with request_id("b"):
         tell(user, "つぎの操作")
-    assert read_done(timezone.localdate()) == 0
+    assert mark_done_notices_read(timezone.localdate()) == 0
     assert unread(user) == ["受理されました。\n届出済みになりました。", "つぎの操作"]

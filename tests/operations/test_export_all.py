@@ -12,7 +12,7 @@ from django.apps import apps
 from django.core.management import CommandError, call_command
 from django.db.models import JSONField, QuerySet
 
-from nerima_core.common.tables.formula_escaping import unguard
+from nerima_core.common.tables.formula_escaping import unescape_formula
 from nerima_core.files.kinds import FileType
 from nerima_core.files.services import store
 from nerima_core.files.storage import place_of
@@ -63,7 +63,7 @@ def parts(tmp_path_factory):
 def rows_of(part):
     """A table as another program reads it, by what はじめに.txt says."""
     read = csv.DictReader(StringIO(part.decode("utf-8-sig"), newline=""))
-    return [{name: unguard(cell) for name, cell in row.items()} for row in read]
+    return [{name: unescape_formula(cell) for name, cell in row.items()} for row in read]
 
 
 def value_of(field, cell):

@@ -83,6 +83,6 @@ def test_a_scan_that_an_earlier_release_read_asks_to_be_read_again_and_its_copy_
 def test_the_operator_is_told_only_what_this_installation_needs(settings, monkeypatch, tmp_path):
     monkeypatch.setattr(system_files, "SYSTEM_CONFIGURATION", tmp_path)
     configure(settings, "MAIL", EMAIL_HOST="")
-    assert report.left_after_upgrade() == []
+    assert report.post_upgrade_problems() == []
     configure(settings, "MAIL", EMAIL_HOST="127.0.0.1", EMAIL_PORT=free_port())
-    assert [result.code for result in report.left_after_upgrade()] == ["mail"]
+    assert [result.code for result in report.post_upgrade_problems()] == ["mail"]

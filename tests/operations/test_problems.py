@@ -105,7 +105,7 @@ def test_a_backup_that_failed_is_a_problem_at_once_and_until_one_is_whole(tmp_pa
     with pytest.raises(CommandError):
         call_command("backup", tmp_path / "not-mounted", to=["age1"])
     assert found() == {"backup": "失敗"}
-    with backups.recorded(tmp_path):
+    with backups.recording_outcome(tmp_path):
         archives.note_made()
     assert found() == {}
 
@@ -116,7 +116,7 @@ def test_a_backup_that_ends_on_its_arguments_or_settings_has_failed(tmp_path):
     for option, wrong, problem in (("--to", {}, True), ("--to=age1", {"DATABASE_URL": "x"}, True), ("-h", {}, False)):
         done = run("manage.py", "backup", str(tmp_path), option, environment=environment | wrong)
         assert (bool(done.returncode), found()) == (problem, {"backup": "失敗"} if problem else {})
-        with backups.recorded(tmp_path):
+        with backups.recording_outcome(tmp_path):
             archives.note_made()
 
 
@@ -136,7 +136,7 @@ def test_a_backup_that_runs_is_no_problem_until_it_is_killed(tmp_path):
 
 @pytest.mark.only_on("postgresql")
 def test_a_host_that_makes_no_backups_knows_those_of_the_one_that_does(settings, tmp_path, monkeypatch):
-    with backups.recorded(tmp_path):
+    with backups.recording_outcome(tmp_path):
         archives.note_made()
     settings.LAST_BACKUP = tmp_path / "elsewhere"
     monkeypatch.setattr(socket, "gethostname", lambda: "another-host")
@@ -157,7 +157,7 @@ def test_a_disk_is_nearly_full_by_its_share_within_bounds(monkeypatch, tmp_path)
         room(monkeypatch, total, free)
         assert found() == ({"disk": "容量不足"} if is_full else {})
     room(monkeypatch, 100, 1)
-    with backups.recorded(tmp_path):
+    with backups.recording_outcome(tmp_path):
         pass
     room(monkeypatch, 100, 50)
     assert found() == {"backup-disk": "容量不足"}

@@ -10,7 +10,7 @@ from django.db.models import Q
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization import rules
 from nerima_core.organization.models import Role, User
-from nerima_core.organization.row_conditions import holds
+from nerima_core.organization.row_conditions import evaluate_in_memory
 from registry.records.models import LinkageVersion, Proposal
 from registry.records.proposals.services.steps import request_approval
 from tests.e2e.drafts import FILLED, collection_draft
@@ -86,5 +86,12 @@ def test_what_was_not_loaded_is_unknown_and_never_false():
     sheet = LinkageVersion.objects.only("status").filter(status="draft").latest("pk")
     is_draft = Q(status="draft")
     for unknown in (Q(valid_from=None), Q(proposal__status="draft"), Q(pk__in=Proposal.objects.values("pk"))):
-        assert (holds(unknown, sheet), holds(~unknown, sheet), holds(is_draft & unknown, sheet)) == (None, None, None)
-        assert (holds(is_draft | unknown, sheet), holds(~is_draft & unknown, sheet)) == (True, False)
+        assert (
+            evaluate_in_memory(unknown, sheet),
+            evaluate_in_memory(~unknown, sheet),
+            evaluate_in_memory(is_draft & unknown, sheet),
+        ) == (None, None, None)
+        assert (evaluate_in_memory(is_draft | unknown, sheet), evaluate_in_memory(~is_draft & unknown, sheet)) == (
+            True,
+            False,
+        )

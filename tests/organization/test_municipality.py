@@ -50,7 +50,7 @@ def test_the_words_come_with_the_assignments_of_a_request(django_assert_num_quer
         '{% municipality as town %}{{ town.name }}の{{ "区民"|ours }}'
     )
 
-    with municipality.holding(), django_assert_num_queries(1):
+    with municipality.cache_scope(), django_assert_num_queries(1):
         assert user.assignments_today
         assert municipality.current().head == "市長"
         assert template.render(Context()) == "札幌市の市民"

@@ -37,7 +37,7 @@ def test_accepts_what_one_of_the_two_mincho_fonts_shows(text):
     ],
 )
 def test_names_the_character_its_code_point_and_what_is_wrong(char, label, kind):
-    assert glyphs.missing(f"練馬{char}です") == [glyphs.Missing(char, label, kind)]
+    assert glyphs.missing(f"練馬{char}です") == [glyphs.UnprintableCharacter(char, label, kind)]
 
 
 def test_names_each_character_once_in_the_order_of_the_text():

@@ -22,7 +22,7 @@ def nothing_kept():
 def pressed(entries, size):
     """The volume, and the sheets that were lost, as a press with chunks of `size` makes them."""
     made, lost = Volume("業務登録票", headings=("業務登録番号", "業務の名称")), []
-    with render_pool.Press() as printing:
+    with render_pool.RenderPool() as printing:
         for left_out in made.add_each(batched(entries, size), printing):
             lost += left_out
     return made, lost

@@ -7,7 +7,7 @@ from datetime import date
 import pytest
 
 from nerima_core.common.municipality import Municipality
-from nerima_core.printing.layout_localization import worded
+from nerima_core.printing.layout_localization import localized_seeds
 from nerima_core.printing.layout_parts import PRINTED
 from nerima_core.printing.seeds import read_seeds
 
@@ -26,7 +26,7 @@ def test_no_default_of_any_period_is_called_provisional():
 def test_the_defaults_under_the_act_can_be_sent(ours, foreign):
     found = {
         seed["code"]: re.findall(f".{{,8}}(?:{WRONG}|{foreign}).{{,8}}", text)
-        for seed in worded(read_seeds(), ours)
+        for seed in localized_seeds(read_seeds(), ours)
         if (seed["valid_to"] or date.max) > ACT and seed["wording"].get("ward", ours.name) == ours.name
         if (text := json.dumps([seed[name] for name in PRINTED], ensure_ascii=False))
     }

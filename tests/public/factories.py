@@ -16,7 +16,7 @@ from nerima_privacy.public.site import catalog, services
 from registry.activities.models import Activity, ActivityVersion, CollectingForm
 from registry.file_register.kinds import PublicRegister
 from registry.file_register.models import FileCount, PersonalFile, PersonalFileVersion, PublicEntry, PublishedState
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 from tests.file_register.factories import token
 
 STARTS = date(2023, 4, 1)
@@ -47,7 +47,7 @@ def publishing_by(method: str, **urls: str) -> Ward:
 def listed_export() -> SiteExport:
     """An export of what is public now, without the cost of its files."""
     pages = catalog.listing(setting.read(timezone.localdate()))
-    return services.store_export(services.Written(BytesIO(b"PK\x05\x06" + bytes(18)), pages, 0), actor=SYSTEM)
+    return services.store_export(services.WrittenZip(BytesIO(b"PK\x05\x06" + bytes(18)), pages, 0), actor=SYSTEM)
 
 
 class Marks:
@@ -89,7 +89,7 @@ def _takes_text(model: type[models.Model], name: str) -> bool:
 
 def activity_version(activity: Activity, department: Any, actor: Any, reason: str, **values: Any) -> ActivityVersion:
     """業務登録 past the steps, with the given texts; registered where nothing else is said."""
-    usual = {"status": ActivityStatus.REGISTERED, "valid_from": STARTS, "registered_on": STARTS}
+    usual = {"status": FilingStatus.REGISTERED, "valid_from": STARTS, "registered_on": STARTS}
     row = ActivityVersion(activity=activity, department=department, **usual | values)
     return row.save_as(actor, action="register_activity", reason=reason)
 
@@ -106,7 +106,7 @@ def collecting_form(version: ActivityVersion, **values: Any) -> CollectingForm:
 
 def file_version(file: PersonalFile, department: Any, actor: Any, reason: str, **values: Any) -> PersonalFileVersion:
     """個人情報ファイルの登録 past the steps; registered where nothing else is said."""
-    usual = {"status": ActivityStatus.REGISTERED, "valid_from": STARTS, "kind": "computer"}
+    usual = {"status": FilingStatus.REGISTERED, "valid_from": STARTS, "kind": "computer"}
     row = PersonalFileVersion(file=file, department=department, **usual | values)
     return row.save_as(actor, action="register_personal_file", reason=reason)
 

@@ -28,7 +28,7 @@ from incidents.models import (
     Quantity,
     YearlyTable,
 )
-from incidents.public_explanation.facts import facts_in, shown_in, source_of, typed_labels
+from incidents.public_explanation.facts import entered_count_labels, facts_in, public_facts, source_of
 from nerima_core.common.wareki import PartialDate
 from nerima_core.files.forms import Upload
 from nerima_core.history.write_context import SYSTEM
@@ -46,7 +46,7 @@ from oversight.assessments.services.sheets import attach_assessment_sheet
 from registry.activities.models import ActivityVersion, CollectingForm
 from registry.file_register.kinds import PublicRegister
 from registry.file_register.models import FileCount, FilePolicy, PersonalFileVersion
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 from tests.assessments import factories as works
 from tests.client import Client
 from tests.councils import letters as council_letters
@@ -148,8 +148,8 @@ class Scene:
         before = self._activity("name", valid_to=changed)
         self._activity("name", "purpose", identity=before.activity, replaces=before, valid_from=changed)
         undecided = {"valid_from": None, "registered_on": None}
-        self._activity(identity=before.activity, status=ActivityStatus.SUBMITTED, replaces=None, **undecided)
-        self._activity(status=ActivityStatus.DRAFT, **undecided)
+        self._activity(identity=before.activity, status=FilingStatus.SUBMITTED, replaces=None, **undecided)
+        self._activity(status=FilingStatus.DRAFT, **undecided)
         self._activity(valid_from=self.today + timedelta(days=1))
         self._activity(valid_to=changed, abolished_on=changed)
 
@@ -233,11 +233,12 @@ class Scene:
         source = source_of(row)
         for number, parts in ((1, shown), (2, ())):  # the later version is not published yet
             labels = {
-                word: self.marks.shown() if parts else self.marks.hidden() for word in typed_labels(source.counts)
+                word: self.marks.shown() if parts else self.marks.hidden()
+                for word in entered_count_labels(source.counts)
             }
             texts = self.marks.fill(AccountVersion, *parts) | {
                 "facts": facts_in(source),
-                "shown": shown_in(source, labels),
+                "shown": public_facts(source, labels),
             }
             version = AccountVersion(incident=row, number=number, is_on_page=number == 1, **texts)
             version.save_as(self.actor, action="confirm_account")

@@ -83,7 +83,8 @@ def test_the_attachment_of_the_incidents_has_the_release(release, settings, tmp_
     post_release(release, **BY)
     with pdf_cache.in_folder(tmp_path / "prints"):
         (text,) = [
-            fold(text_of(file.read())) for _, file in register_pdfs.prints(REGISTERS["incidents"], setting.read(TODAY))
+            fold(text_of(file.read()))
+            for _, file in register_pdfs.print_sheets_and_volume(REGISTERS["incidents"], setting.read(TODAY))
         ]
     assert [words for words in TOLD if fold(words) in text] == TOLD
 

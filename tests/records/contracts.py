@@ -8,11 +8,11 @@ from nerima_core.common.wareki import PartialDate
 from nerima_core.organization.models.departments import heir_for
 from registry.records.contracts.services import renewals
 from registry.records.contracts.yearly_contracts import (
+    batch_version_token,
     contracts_of,
     marked_lines,
-    note_exclusions,
     open_batch,
-    version_of,
+    set_exclusions,
 )
 from registry.records.review.services.completeness import missing_fields
 from registry.records.sheets.kinds import OUTSOURCING
@@ -41,7 +41,7 @@ def marked(department, actor, choices=None):
     marks = {}
     for one in contracts_of(department, TODAY):
         choice = (choices or {}).get(one.record, "renew")
-        marks[one.record.pk] = renewals.Mark(choice, f"新第{one.record.pk}号", *one.next_period, "見本の理由")
+        marks[one.record.pk] = renewals.RenewalInput(choice, f"新第{one.record.pk}号", *one.next_period, "見本の理由")
     batch = open_batch(department, TODAY)
     batch = renewals.renew_contracts(department, marks=marks, lock=batch.lock if batch else 0, actor=actor)
     for line in marked_lines(batch):
@@ -59,5 +59,5 @@ def approve_as_shown(batch, *, actor):
     batch.refresh_from_db()
     today = timezone.localdate()
     lines = marked_lines(batch)
-    note_exclusions(lines, heir_for(actor, batch.department, today), today)
-    return renewals.approve_renewal(batch, version=version_of(batch, lines), actor=actor)
+    set_exclusions(lines, heir_for(actor, batch.department, today), today)
+    return renewals.approve_renewal(batch, version=batch_version_token(batch, lines), actor=actor)

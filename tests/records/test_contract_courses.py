@@ -16,7 +16,7 @@ from registry.records.contracts.inspection_status import inspection_status
 from registry.records.contracts.services.contracts import record_contract
 from registry.records.contracts.services.partners import create_partner, edit_partner
 from registry.records.contracts.supervising import earlier_parts
-from registry.records.register.services.reversals import filled_in, undo_contract
+from registry.records.register.services.reversals import undo_contract, undoable_fields
 from registry.records.review.checks.fields import field_of_problem
 from registry.records.review.services.remarks import remarks
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING, PROVISION
@@ -213,7 +213,7 @@ def test_a_copied_consent_is_printed_as_the_former_contracts_until_the_new_one_i
     client.post(url, {"lock": sheet.lock, "permitted_on_0": "R8.3.25"})
     assert printed_consent(sheet) == printed_consent(later) == "令和8年3月25日"
     assert "permitted_on_0" not in client.get(url).text
-    undo_contract(sheet, names=filled_in(sheet, "undo_contract"), reason="誤記", actor=ward.clerk)
+    undo_contract(sheet, names=undoable_fields(sheet, "undo_contract"), reason="誤記", actor=ward.clerk)
     assert printed_consent(sheet) == copied
 
 

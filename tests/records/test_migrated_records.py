@@ -15,7 +15,7 @@ from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from registry.records.contracts.supervising import without_review
-from registry.records.importing.activity_lookup import BusinessBook
+from registry.records.importing.activity_lookup import ActivityLookup
 from registry.records.proposals.pace import days_to_decision
 from registry.records.register.services import endings, record_ends
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
@@ -97,7 +97,7 @@ def test_nothing_is_overdue_on_the_first_day(section):
 
 def test_two_that_stood_side_by_side_are_changed_and_ended_like_any_other(section):
     registered_activity(section, number_as_printed="0701-02")
-    business = BusinessBook().numbered("0701-02")
+    business = ActivityLookup().numbered("0701-02")
     one, other = (the_record(migrated(department=section, business=business, purpose=words)) for words in "甲乙")
     lacking = {name: LINKAGE_VALUES[name] for name in ("provided_items", "received_items", "responsible")}
     carry_on(change_of(one, changed_on="R4.6.1", **lacking), "decided")

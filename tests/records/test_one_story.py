@@ -209,7 +209,7 @@ class Walk:
         if self.kind is not OUTSOURCING:
             return self.change(entry, version, {self.last_day_field: format_date(version.last)})
         owner = self.owner_on(self.today)
-        marks = {self.newest(entry).pk: renewals.Mark("renew", "新第1号", first, version.last, "")}
+        marks = {self.newest(entry).pk: renewals.RenewalInput("renew", "新第1号", first, version.last, "")}
         batch = renewals.renew_contracts(owner, marks=marks, lock=0, actor=self.clerks[owner])
         approve_as_shown(renewals.request_renewal(batch, actor=self.clerks[owner]), actor=self.heads[owner])
         entry.versions.append(version)

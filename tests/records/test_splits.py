@@ -19,7 +19,7 @@ from nerima_privacy.reports.holdings import holdings
 from registry.activities.models import ActivityVersion, CollectingForm
 from registry.activities.purpose_notices.services import edit_purpose_notice
 from registry.activities.services import register_activity, request_activity_abolition
-from registry.activities.transfers.responsible_departments import split_heirs_of_each
+from registry.activities.transfers.responsible_departments import owners_after_splits_by_activity
 from registry.activities.transfers.services import transfer_activity, undo_activity_transfer
 from registry.activities.transfers.splits import follow_splits
 from registry.file_register import duties
@@ -32,7 +32,7 @@ from registry.records import upgrading
 from registry.records.contracts.yearly_contracts import marked_lines, open_batch
 from registry.records.importing.activity_lookup import ActivityReference
 from registry.records.models import RenewalBatch
-from registry.records.planning.registrations import unlinked
+from registry.records.planning.registrations import unlinked_groups
 from registry.records.planning.services.activity_transfers import follow_split
 from registry.records.planning.services.linking import link_activity, sheet_key
 from registry.records.proposals.services.drafting import edit_record
@@ -167,7 +167,7 @@ def test_the_halves_of_all_activities_of_a_proposal_are_read_at_once(ward, djang
     first, second = split(ward)
     one, other = ward.business.activity_id, ward.other.activity_id
     with django_assert_num_queries(2):
-        found = split_heirs_of_each([one, other])
+        found = owners_after_splits_by_activity([one, other])
     assert found == {one: {ward.old.pk: first.pk}, other: {ward.old.pk: second.pk}}
     assert [fresh(proposal).transferred_to for proposal in decided] == [first, None]
 
@@ -275,7 +275,7 @@ def test_a_sheet_that_gets_its_activity_after_the_split_follows_at_once(ward, wa
     sheet, taker, values = fresh(sheet), fresh(ward.taker), {"activity_number": NUMBER}
     if way == "link":
         sheet.proposal.store_as(SYSTEM, action="start_registration", new_activity=ward.business.activity)
-        (group,) = unlinked(sheet.proposal, [sheet], taker)
+        (group,) = unlinked_groups(sheet.proposal, [sheet], taker)
         link_activity(sheet.proposal, sheet=sheet_key(group), activity=str(ward.business.activity_id), actor=taker)
     elif way == "correction":
         correct_record(sheet, values=values, lock=sheet.lock, reason="記入漏れ", actor=person(Role.OFFICE))

@@ -18,7 +18,7 @@ from registry.records.importing.services.completion import missing_fields
 from registry.records.models import OutsourcingVersion, RenewalBatch
 from registry.records.proposals.services import settling, steps
 from registry.records.register.services.record_ends import end_record
-from registry.records.register.services.reversals import filled_in, undo_completion
+from registry.records.register.services.reversals import undo_completion, undoable_fields
 from registry.records.sheets.kinds import OUTSOURCING
 from registry.records.states import Route
 from tests.home.dashboards import tasks
@@ -51,7 +51,7 @@ LATE = date(2026, 4, 2)
 
 
 def renew(ward, record):
-    marks = {record.pk: renewals.Mark("renew", "新第1号", APRIL, date(2027, 3, 31))}
+    marks = {record.pk: renewals.RenewalInput("renew", "新第1号", APRIL, date(2027, 3, 31))}
     batch = renewals.renew_contracts(ward.department, marks=marks, lock=0, actor=ward.clerk)
     return renewals.request_renewal(batch, actor=ward.clerk)
 
@@ -114,7 +114,7 @@ def test_the_renewal_of_an_imported_sheet_keeps_its_visit_and_its_blanks_in_sigh
     submit(ward.clerk, url_of("complete_record", imported), responsible="収納課長", clauses_signed_on="R7.4.1")
     sheet.refresh_from_db()
     assert (sheet.responsible, sheet.clauses_signed_on.is_blank) == ("収納課長", True)
-    undo_completion(imported, names=filled_in(imported, "undo_completion"), reason="誤り", actor=ward.clerk)
+    undo_completion(imported, names=undoable_fields(imported, "undo_completion"), reason="誤り", actor=ward.clerk)
     sheet.refresh_from_db()
     assert "responsible" in missing_fields(sheet)
 

@@ -10,7 +10,7 @@ from nerima_core.organization.models import Department, Role
 from registry.activities import services
 from registry.activities.models import Activity, ActivityVersion
 from registry.filing.procedure import transitions
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 from tests.organization.factories import DepartmentFactory, person
 
 STARTS = date(2021, 4, 1)
@@ -59,21 +59,21 @@ def withdrawn_activity(department: Department | None = None, **values: Any) -> A
 
 def awaiting_activity(department: Department | None = None, **values: Any) -> ActivityVersion:
     """課長承認待ち."""
-    return transitions.submit(activity_draft(department, **values), actor=SYSTEM, to=ActivityStatus.AWAITING_HEAD)
+    return transitions.submit(activity_draft(department, **values), actor=SYSTEM, to=FilingStatus.AWAITING_HEAD)
 
 
 MAKERS = {
-    ActivityStatus.AWAITING_HEAD: awaiting_activity,
-    ActivityStatus.DRAFT: activity_draft,
-    ActivityStatus.SUBMITTED: submitted_activity,
-    ActivityStatus.REGISTERED: registered_activity,
-    ActivityStatus.WITHDRAWN: withdrawn_activity,
+    FilingStatus.AWAITING_HEAD: awaiting_activity,
+    FilingStatus.DRAFT: activity_draft,
+    FilingStatus.SUBMITTED: submitted_activity,
+    FilingStatus.REGISTERED: registered_activity,
+    FilingStatus.WITHDRAWN: withdrawn_activity,
 }
 
 
 def activity_in(status: str, department: Department | None = None, **values: Any) -> ActivityVersion:
     """A version in `status`."""
-    return MAKERS[ActivityStatus(status)](department, **values)
+    return MAKERS[FilingStatus(status)](department, **values)
 
 
 def token() -> uuid.UUID:
@@ -121,7 +121,7 @@ def written_version(activity: Activity, department: Department, on: date, **valu
         replaced.save_as(SYSTEM, action="load_demo")
     version = ActivityVersion(
         activity=activity, department=department, name="試験の業務", valid_from=on, registered_on=on,
-        status=ActivityStatus.REGISTERED, **values,
+        status=FilingStatus.REGISTERED, **values,
     )  # fmt: skip
     return version.save_as(SYSTEM, action="load_demo")
 

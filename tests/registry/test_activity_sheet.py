@@ -18,7 +18,7 @@ from registry.activities.links import BOXES
 from registry.activities.services import abolish_activity, register_activity, revise_activity
 from registry.activities.transfers.services import transfer_activity
 from registry.filing.procedure import transitions
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 from registry.records.sheets.kinds import LINKAGE
 from tests.file_register.factories import registered_file
 from tests.organization.factories import DepartmentFactory
@@ -185,7 +185,7 @@ def test_an_old_answer_stays_under_its_question_after_a_transfer_and_an_abolitio
 )
 def test_page_prints_for_who_may_see_the_version(who, status, code, ward):
     version = (
-        registered_activity(ward.department) if status == ActivityStatus.REGISTERED else activity_draft(ward.department)
+        registered_activity(ward.department) if status == FilingStatus.REGISTERED else activity_draft(ward.department)
     )
     answer = ward.client(who).get(reverse("print_activity", args=[version.pk]))
     assert answer.status_code == code

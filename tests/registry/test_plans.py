@@ -398,7 +398,7 @@ def test_a_start_that_is_put_off_past_a_reorganisation_is_the_successors(ward):
 def test_an_update_of_copies_reaches_a_version_whose_day_has_moved(ward, monkeypatch):
     change(ward, ward.version, FEBRUARY, purpose="新しい目的")
     ward.department.store_as(SYSTEM, action="edit_organization", head_title="収納担当課長")
-    cause, entries = copies.of_cause(copies.waiting(TODAY), "organization")
+    cause, entries = copies.find_cause(copies.waiting(TODAY), "organization")
     update_entries(cause=cause.key, chosen=[one.key for one in entries], on=MARCH, reason=WHY, actor=SYSTEM)
     replan(ward, ward.version, FEBRUARY, APRIL)
     monkeypatch.setattr(timezone, "now", clock(MARCH))
@@ -528,7 +528,7 @@ def test_another_departments_sheet_does_not_end_with_the_activity(ward):
     own, foreign = in_force(ward, LINKAGE), in_force(ward, OUTSOURCING)
     foreign.store_as(SYSTEM, action="correct_record", reason=WHY, transferred_to=made.section("国保課"))
     asked = services.request_activity_abolition(ward.version, on=APRIL, reason=WHY, actor=ward.clerk)
-    assert transitions.ending_with(asked) == [own]
+    assert transitions.records_ending_with(asked) == [own]
 
 
 def test_an_earlier_change_gives_the_later_version_each_answer_that_it_left_alone(ward):

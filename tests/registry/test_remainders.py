@@ -15,7 +15,7 @@ from registry.activities.transfers.services import transfer_activity
 from registry.file_register.services.publishing import remove_file_entry
 from registry.file_register.services.steps import abolish_personal_file
 from registry.filing.procedure.corrections import undo_abolition
-from registry.filing.procedure.later_writes import Scope, remainders
+from registry.filing.procedure.later_writes import Scope, writes_left_by_undo
 from registry.records.contracts.services.contracts import record_contract
 from registry.records.proposals.services import steps, undoing
 from registry.records.register.services import record_ends, reversals
@@ -128,7 +128,7 @@ def test_a_certificate_for_an_end_that_is_undone_is_named_and_is_a_task_until_it
         assert ("返還・廃棄" in text, links) == (True, {url_of(ward.record), undo})
     with rolled_back("emptied again"):
         reversals.undo_contract(
-            ward.record, names=reversals.filled_in(ward.record, "undo_contract"), reason="誤り", actor=ward.clerk
+            ward.record, names=reversals.undoable_fields(ward.record, "undo_contract"), reason="誤り", actor=ward.clerk
         )
         assert listed(ward.office, "undo_acceptance", proposal.pk) == ("", set())
 
@@ -136,7 +136,7 @@ def test_a_certificate_for_an_end_that_is_undone_is_named_and_is_a_task_until_it
     assert "証明書が登録されたままです" in tasks(ward.clerk)[url_of(ward.record)].detail
     assert undo in marks(ward.clerk, ward.record)["undone-end"]
     reversals.undo_contract(
-        ward.record, names=reversals.filled_in(ward.record, "undo_contract"), reason="誤り", actor=ward.clerk
+        ward.record, names=reversals.undoable_fields(ward.record, "undo_contract"), reason="誤り", actor=ward.clerk
     )
     assert tasks(ward.clerk) == {}
 
@@ -166,7 +166,7 @@ def test_it_names_only_what_the_user_may_see_and_nothing_that_was_withdrawn(ward
     proposal = made.draft(LINKAGE, department=ward.department, **ward.named)
 
     def seen(user):
-        return {one.url for one in remainders(user, "undo_activity_registration", Scope([ward.version]))}
+        return {one.url for one in writes_left_by_undo(user, "undo_activity_registration", Scope([ward.version]))}
 
     draft, stranger = url_of(made.the_record(proposal)), person(Role.CLERK)
     assert (draft in seen(ward.clerk), seen(stranger)) == (True, {url_of(ward.record)})

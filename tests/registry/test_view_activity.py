@@ -15,7 +15,7 @@ from registry.activities.models import ActivityVersion
 from registry.activities.moving import move_activity
 from registry.activities.services import register_activity
 from registry.filing.procedure import transitions
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 from tests.audits.sheet_history.pages import HistoryPage
 from tests.organization.factories import DepartmentFactory
 from tests.registry.factories import (
@@ -40,7 +40,7 @@ def labels(answer):
 
 
 def build_ward():
-    ward = SmallWard(activity_in, *ActivityStatus.values)
+    ward = SmallWard(activity_in, *FilingStatus.values)
     first = registered_activity(ward.department, purpose="はじめの目的", number_as_printed="（1309-14）")
     change = submitted_change_of(first, purpose="改めた目的")
     ward.versions["changed"] = register_activity(change, on=date(2022, 4, 1), actor=SYSTEM)

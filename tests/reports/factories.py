@@ -4,7 +4,7 @@ from datetime import date
 from typing import Any
 
 from incidents.models import IncidentStatus, YearlyTable
-from incidents.public_explanation.status import unready
+from incidents.public_explanation.status import with_unready_explanation
 from incidents.publication import yearly
 from incidents.publication.services.yearly_tables import edit_yearly_table
 from nerima_core.history.write_context import SYSTEM, Actor
@@ -28,7 +28,7 @@ def layouts() -> None:
 def table_issued(year: int = 2024, on: date = TODAY, reason: str = "") -> YearlyTable:
     """表6 of a year, as the log is now."""
     layouts()
-    for incident in unready(list(yearly.worded(year).exclude(status=IncidentStatus.REPORTED))):
+    for incident in with_unready_explanation(list(yearly.worded(year).exclude(status=IncidentStatus.REPORTED))):
         confirmed(incident, state="")
     lock = YearlyTable.objects.of_year(year).lock
     return edit_yearly_table(

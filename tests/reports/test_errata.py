@@ -91,7 +91,7 @@ def test_errata_reach_the_page_the_pdf_and_the_word_file_and_leave_again(report,
     assert AnnualReport.objects.get().printed == report.printed
 
     assert WITHDRAW in office.get(report.get_absolute_url()).text
-    rows = [row.pk for row in errata.standing(report)]
+    rows = [row.pk for row in errata.in_effect(report)]
     assert office.post(WITHDRAW, {"rows": rows, "reason": "誤りではなかった"}).status_code == 303
     assert outputs() == before
     assert report.errata.first().history.latest("history_id").history_change_reason == "誤りではなかった"
@@ -105,9 +105,9 @@ def test_a_figure_that_changes_again_is_marked_and_its_new_line_replaces_the_old
     with refused(DomainError, "記録が変わりました"):
         publish_errata(2024, chosen=seen, on=TODAY, actor=SYSTEM)
     second = publish_errata(2024, chosen=corrections(report), on=TODAY, actor=SYSTEM)
-    assert [row.right for row in errata.standing(report)] == ["3件"]
+    assert [row.right for row in errata.in_effect(report)] == ["3件"]
     withdraw_errata(2024, rows=second, reason="誤って掲載した", on=TODAY, actor=SYSTEM)
-    assert errata.standing(report) == first
+    assert errata.in_effect(report) == first
 
 
 def test_a_line_that_the_records_no_longer_bear_out_is_a_task_of_the_office(report, django_assert_max_num_queries):

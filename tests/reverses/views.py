@@ -46,7 +46,7 @@ def views(people, today):
         if user := next((one for one in people.values() if rules.may(one, route)), None):
             yield f"list {route}", user, partial(listed, route, user)
     for who, user in people.items():
-        for source in queries.offered(user, today):
+        for source in queries.sources_offered_to(user, today):
             yield f"task {source.code} of {who}", user, partial(tasks, source)
     for page in PUBLIC_PAGES:
         yield f"public {page}", None, partial(public_page, page)

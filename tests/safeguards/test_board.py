@@ -23,7 +23,7 @@ from oversight.audits.precheck import precheck, without_training
 from oversight.audits.rotation.schedule import Schedule
 from oversight.audits.services.findings import add_finding
 from oversight.audits.services.results import answer_audit, settle_audit
-from oversight.safeguards.board.report import draft
+from oversight.safeguards.board.report import draft_answers
 from oversight.safeguards.board.rows import read_board
 from oversight.safeguards.models import Designation, Duty
 from oversight.safeguards.services import plans
@@ -71,7 +71,7 @@ def test_the_command_gives_each_state_and_a_duty_counts_only_while_it_is_switche
 def assert_figures_equal_their_lists(client):
     board = read_board(YEAR, TODAY)
     figures = {cell.listed for row in board.rows for cell in row.cells.values()}
-    figures |= {fact.figure for answer in draft(board) for fact in answer.facts}
+    figures |= {fact.figure for answer in draft_answers(board) for fact in answer.facts}
     assert figures >= {figure for total in board.totals.values() for figure in total[:4]}
     assert {one.url: client.get(f"{one.url}&format=json").json()["count"] for one in figures} == {
         one.url: one.count for one in figures
@@ -120,7 +120,7 @@ def test_the_answers_to_the_commission_have_the_boards_figures_and_open_the_rows
     assert [client.get(f"{row.url}&format=json").json()["count"] for row in rows] == [row.number for row in rows]
     told = {row.question: Figure(row.number, row.url) for row in rows}
     board = assert_figures_equal_their_lists(client)
-    held = next(fact.figure for answer in draft(board) for fact in answer.facts if fact.unit == "回")
+    held = next(fact.figure for answer in draft_answers(board) for fact in answer.facts if fact.unit == "回")
     figures = [held, board.totals[Duty.TRAINING].done, board.totals[Duty.AUDIT].done]
     assert figures == [told[row.question] for row in rows if row.part == "研修と監査"]
     assert [one.count for one in (*figures, told["年度に受けた第三者点検"])] == [1, 3, 1, 2]
@@ -142,9 +142,9 @@ def test_an_audits_precheck_reads_the_self_checks_and_log_reviews(ward):
 
 
 def test_the_draft_answers_only_what_its_figures_say(ward):
-    answers = {one.question: one.answer for one in draft(read_board(YEAR, TODAY))}
+    answers = {one.question: one.answer for one in draft_answers(read_board(YEAR, TODAY))}
     assert [answers[one] for one in ("研修の実施", "監査の実施", "責任者の設置")] == ["一部未完了", "要確認", "要確認"]
-    assert {one.answer for one in draft(read_board(YEAR - 1, TODAY))} == {"要確認"}
+    assert {one.answer for one in draft_answers(read_board(YEAR - 1, TODAY))} == {"要確認"}
 
 
 def test_a_department_sees_its_own_row_and_people_only(ward):

@@ -15,7 +15,7 @@ from nerima_core.search import queries, writing
 from nerima_core.search.models import SearchDocument
 from registry.activities.models import Activity, ActivityVersion, CollectingForm
 from registry.activities.services import register_activity
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 from tests.ending import end_transaction, written_documents
 from tests.file_register.factories import changed_file, file_draft, registered_file
 from tests.organization.factories import DepartmentFactory, DivisionFactory
@@ -106,7 +106,7 @@ def _bulk(count, department):
     versions = [
         ActivityVersion(
             activity=activity, department=department, name=f"一括の業務{activity.pk}", valid_from=date(2021, 4, 1),
-            status=ActivityStatus.REGISTERED,
+            status=FilingStatus.REGISTERED,
         )
         for activity in activities
     ]  # fmt: skip

@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 from tests.organization.factories import person
 from tests.registry.factories import submitted_activity
 from tests.seeds import seed_layouts
@@ -50,11 +50,11 @@ def test_a_failure_after_a_saved_step_is_logged_and_the_rest_goes_on(client, mon
     seed_layouts(SYSTEM)
     version = submitted_activity()
     client.force_login(person(Role.OFFICE))
-    monkeypatch.setattr("nerima_core.web.tasks.notices.read_done", fail)
+    monkeypatch.setattr("nerima_core.web.tasks.notices.mark_done_notices_read", fail)
     today = timezone.localdate()
     typed = {"on": f"{today.month}/{today.day}", "number": "0101-01"}
     response = client.post(reverse("register_activity", args=[version.pk]), typed)
     version.refresh_from_db()
-    assert (response.status_code, version.status) == (303, ActivityStatus.REGISTERED)
+    assert (response.status_code, version.status) == (303, FilingStatus.REGISTERED)
     assert [record.exc_info[0] for record in caplog.records if record.exc_info] == [OperationalError]
     assert str(list(get_messages(response.wsgi_request))[-1]).endswith("としました。")

@@ -90,7 +90,7 @@ def test_who_is_refused(sign_in, client):
         assert (response.status_code, DOWN in response.text, is_in(client)) == (200, False, False), (name, password)
     assert User.objects.count() == 2
     assert directory.find("tan*") == []
-    assert directory.refusal(directory.find("tanto")[0], "") is not None
+    assert directory.password_error_code(directory.find("tanto")[0], "") is not None
 
 
 def test_an_account_that_the_directory_lacks_keeps_its_own_password(sign_in, client):

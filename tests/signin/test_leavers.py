@@ -269,7 +269,7 @@ def test_first_passwords_leave_out_the_directorys_accounts(employee):
     employee(password=None)
     outsider = account("gaibu")
     compare_hourly()
-    assert list(initial_passwords.waiting()) == [outsider]
+    assert list(initial_passwords.users_needing_password()) == [outsider]
 
 
 @pytest.mark.parametrize(("route", "arguments"), [("people_list", []), ("master_rows", ["users"])])

@@ -91,7 +91,9 @@ def _fresh(row):
 
 
 def _tasks(case, user):
-    sources = [one for one in queries.offered(_fresh(user), timezone.localdate()) if name_of(one) == case.source]
+    sources = [
+        one for one in queries.sources_offered_to(_fresh(user), timezone.localdate()) if name_of(one) == case.source
+    ]
     return [task for found in queries.find(sources) for task in found.read(found.total) if not task.is_awaited]
 
 

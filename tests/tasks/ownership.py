@@ -210,7 +210,7 @@ def holders_of(rows, *, only_known=False):
         if only_known and not known_keys:
             continue
         labels = {one._meta.label for row in unheld for one in stand_for[row]}
-        for source in queries.offered(user, day) if labels else ():
+        for source in queries.sources_offered_to(user, day) if labels else ():
             if len(held) == len(stand_for) or (only_known and source.key not in known_keys):
                 continue
             is_about_them = source.code == "missing_accounts" or _MODEL_OF.get(source.code, _label(source)) in labels

@@ -23,7 +23,9 @@ AGES = (0, 12, 120)
 
 def found_for(user, source_name):
     user = User.objects.get(pk=user.pk)
-    sources = [source for source in queries.offered(user, timezone.localdate()) if name_of(source) == source_name]
+    sources = [
+        source for source in queries.sources_offered_to(user, timezone.localdate()) if name_of(source) == source_name
+    ]
     return queries.find_own(sources)
 
 

@@ -12,7 +12,7 @@ from nerima_core.administration.master_data.registry import all_masters
 from nerima_core.organization import rules
 from nerima_core.organization.models import Role, User
 from nerima_core.web.facets import panels
-from nerima_core.web.facets.conditions import names_of
+from nerima_core.web.facets.conditions import parameter_names_of
 from nerima_core.web.lists import ListView
 from registry.records.sheets.kinds import OUTSOURCING
 from tests.client import Client
@@ -83,7 +83,11 @@ def asking(query, params):
 
 def walk(query, name):
     facet, total = query.facet(name), len(query.rows)
-    values = query._of(name) if facet.expression is None else dict(query.rows.values_list("pk", facet.expression))
+    values = (
+        query._computed_values(name)
+        if facet.expression is None
+        else dict(query.rows.values_list("pk", facet.expression))
+    )
     places = {} if query._is_stored else {id(row): place for place, row in enumerate(query.rows)}
     orders = []
     for sort in (name, f"-{name}"):
@@ -139,9 +143,9 @@ def test_so_it_does_with_the_samples_and_no_query_breaks_a_page():
             sorted_rows = client.get(url, {"format": "json", "columns": names, "sort": names[-1]}).json()
             assert (sorted_rows["columns"], sorted_rows["count"]) == (names, len(view.query.rows)), url
         for name in names:  # paging nests the expression in a further query
-            assert client.get(url, {"sort": name, names_of(name)[-1]: "0"}).status_code == 200, (url, name)
+            assert client.get(url, {"sort": name, parameter_names_of(name)[-1]: "0"}).status_code == 200, (url, name)
         for at, junk in enumerate(JUNK if names and view.url_name != "master_rows" else ()):
-            keys = [names_of(name)[(at + place) % 5] for place, name in enumerate(names)]
+            keys = [parameter_names_of(name)[(at + place) % 5] for place, name in enumerate(names)]
             keys += [one.name for one in view.filters if one.name != "q"]
             params = dict.fromkeys([*keys, "sort", "tally", "page", f"f.{junk}"], junk) | {"export": "xlsx"}
             query = urlencode(params if len(junk) < 100 else dict.fromkeys(keys[:2], junk))

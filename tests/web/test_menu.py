@@ -8,7 +8,7 @@ from nerima_core.organization.features import all_modules, with_dependants
 from nerima_core.organization.permissions import RULES
 from nerima_core.organization.roles import Post, Role
 from nerima_core.web.menu import PAGES, entries_of
-from nerima_core.web.navigation import place_of
+from nerima_core.web.navigation import menu_position_of
 from nerima_core.web.role_menus import allowed_pages, menu_of
 
 ROLES = [role for role in Role if role != Role.SYSTEM]
@@ -23,7 +23,7 @@ def lines(roles, off=frozenset()):
 def unreached(roles, off=frozenset()):
     roles, listed = frozenset(roles), lines(roles, off)
     assert set(listed) <= set(allowed_pages(roles, off))
-    lost = {page for page in allowed_pages(roles, off) if place_of(page, roles, off).current not in listed}
+    lost = {page for page in allowed_pages(roles, off) if menu_position_of(page, roles, off).current not in listed}
     return lost - {"job_list"}  # under お知らせ
 
 
@@ -66,5 +66,5 @@ def test_a_page_marks_the_line_from_which_it_is_reached():
         (Role.CLERK, "view_followup", "proposal_list"),
         (Role.OFFICE, "manual", ""),
     ]:
-        assert place_of(route, frozenset([role])).current == line
+        assert menu_position_of(route, frozenset([role])).current == line
     assert {name for page in RULES for name in entries_of(page) - {page}} <= set(PAGES)

@@ -17,7 +17,7 @@ from nerima_core.history.related_objects import Relation
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.permissions import RULES
-from nerima_core.organization.permissions.version_checked_actions import SHOWN
+from nerima_core.organization.permissions.version_checked_actions import VERSION_CHECKED_PARTS
 from nerima_core.web.service_views import ServiceView
 from registry.activities import services as activities
 from registry.file_register.services.drafting import edit_personal_file
@@ -85,21 +85,23 @@ def test_every_action_that_approves_is_declared_or_an_exception():
         for name, rule in writing.items()
         if (BY_NAME.search(name) or BY_LABEL.search(rule.label)) and (not rule.only or rule.only.name == "EDITS")
     }
-    assert approving - SHOWN.keys() == set(" ".join(EXCEPTIONS.values()).split())
-    assert {name for name, view in views() if isinstance(view, type) and issubclass(view, ProposalStep)} <= SHOWN.keys()
+    assert approving - VERSION_CHECKED_PARTS.keys() == set(" ".join(EXCEPTIONS.values()).split())
+    assert {
+        name for name, view in views() if isinstance(view, type) and issubclass(view, ProposalStep)
+    } <= VERSION_CHECKED_PARTS.keys()
 
 
 def test_every_declared_action_has_a_view_that_checks_and_a_form_that_carries_the_version():
-    routed = [(name, view) for name, view in views() if name in SHOWN]
-    assert {name for name, _ in routed} == SHOWN.keys()
+    routed = [(name, view) for name, view in views() if name in VERSION_CHECKED_PARTS]
+    assert {name for name, _ in routed} == VERSION_CHECKED_PARTS.keys()
     for name, view in routed:
-        for label, _, key in (part.rpartition(".") for part in SHOWN[name]):
+        for label, _, key in (part.rpartition(".") for part in VERSION_CHECKED_PARTS[name]):
             assert Relation(apps.get_model(label), key).target.history, name
         if name != "publish_batch":  # a function, tested below
             assert view.check_version is ServiceView.check_version, name
     for path in Path(settings.BASE_DIR, "templates").rglob("*.html"):
         for name, form in re.findall(r"""<form[^>]*action="{% url '(\w+)'(.*?)</form>""", path.read_text(), re.S):
-            assert name not in SHOWN or re.search(r"{% csrf_token \w", form), path
+            assert name not in VERSION_CHECKED_PARTS or re.search(r"{% csrf_token \w", form), path
 
 
 def version_in(response, url):

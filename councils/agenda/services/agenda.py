@@ -10,7 +10,7 @@ from django.utils import timezone
 from councils.agenda.activities import newer_report
 from councils.agenda.agenda import fullwidth, has_outcome
 from councils.agenda.candidates import REPORTS_ONLY, ROUTES, asked_too_late, standing, subject_of, waiting
-from councils.agenda.changes import outdated_fields, present_presenters
+from councils.agenda.changes import current_presenters, outdated_fields
 from councils.agenda.consultation_points import open_point
 from councils.agenda.lawful import ground_of, require_lawful
 from councils.agenda.numbering import next_consultation_number, rule_of, series_of
@@ -24,7 +24,7 @@ from councils.agenda.presenters import (
     printed_names,
 )
 from councils.agenda.services.presenters import store_presenters
-from councils.letters.services.meeting_papers import join_papers
+from councils.letters.services.meeting_papers import sync_letter_paper
 from councils.meetings.locks import locked_meeting
 from councils.models import (
     AgendaBlock,
@@ -156,7 +156,7 @@ def put_on_agenda(meeting: Meeting, proposal: Proposal, *, kind: str, actor: Act
         point=asked.point if asked else "",
         consultation=asked.consultation if asked else None,
     )
-    join_papers(item, actor=actor)
+    sync_letter_paper(item, actor=actor)
     if proposal.status == Status.ACCEPTED:
         schedule_proposal(proposal, actor=actor)
     return item
@@ -215,7 +215,7 @@ def refresh_agenda(meeting: Meeting, *, actor: Actor) -> Meeting:
         if name == "title":
             _retitle_paper(item, value, actor, "refresh_agenda")
         if name == "presenter":
-            store_presenters(item, present_presenters(item, meeting.held_on), actor=actor, action="refresh_agenda")
+            store_presenters(item, current_presenters(item, meeting.held_on), actor=actor, action="refresh_agenda")
         setattr(item, name, value)
         item.store_as(actor, action="refresh_agenda")
     return meeting
@@ -293,7 +293,7 @@ def give_number(item: AgendaItem, *, actor: Actor, number: int | None = None, gr
     consultation = earlier or _new_consultation(item, number, ground or ground_of(meeting, item.subject), actor)
     item.store_as(actor, action="number_consultation", consultation=consultation)
     if earlier is not None:
-        join_papers(item, actor=actor)
+        sync_letter_paper(item, actor=actor)
     return consultation
 
 

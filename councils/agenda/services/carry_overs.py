@@ -9,10 +9,10 @@ from datetime import date
 from django.db import transaction
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
-from councils.agenda.matters import OFFERED
+from councils.agenda.matters import SUGGESTED_FOR
 from councils.agenda.presenters import presenters_of
 from councils.agenda.services.agenda import add_item, last_block
-from councils.letters.services.meeting_papers import join_papers, letter_papers
+from councils.letters.services.meeting_papers import letter_papers, sync_letter_paper
 from councils.meetings.locks import locked_meeting
 from councils.models import AgendaItem, Meeting, MeetingStatus, Result
 from councils.papers.proposal_papers import add_filing_papers
@@ -29,7 +29,7 @@ _PUT_OFF = Q(is_removed=False, outcome__result=Result.CONTINUED, outcome__is_und
 _CANCELLED = Q(meeting__status=MeetingStatus.CANCELLED)
 
 
-def unfinished() -> QuerySet[AgendaItem]:
+def unfinished_items() -> QuerySet[AgendaItem]:
     """Return the manually entered agenda items that were deferred or removed.
 
     This includes items that were taken up again or removed on purpose. If a copy's meeting is cancelled, its original
@@ -49,9 +49,9 @@ def waiting_items(day: date, last: QuerySet | None = None) -> QuerySet[AgendaIte
     is_copy = Q(carried_from=OuterRef("pk"))
     is_same = Q(title=OuterRef("title")) | Q(consultation=OuterRef("consultation")) | Q(incident=OuterRef("incident"))
     taken = later.filter(is_copy | is_same & ~Q(meeting=OuterRef("meeting")), is_removed=False)
-    is_owed = Q(meeting__held_on__gte=day - OFFERED)
+    is_owed = Q(meeting__held_on__gte=day - SUGGESTED_FOR)
     is_offered = is_owed if last is None else is_owed | Q(meeting=last)
-    return unfinished().filter(_PUT_OFF | Q(is_dropped=True), ~Exists(taken), is_offered)
+    return unfinished_items().filter(_PUT_OFF | Q(is_dropped=True), ~Exists(taken), is_offered)
 
 
 def carried_over(meeting: Meeting) -> QuerySet[AgendaItem]:
@@ -85,7 +85,7 @@ def add_carried_items(meeting: Meeting, *, actor: Actor, only: Collection[int] |
         item = add_item(block, actor=actor, presenters=presenters_of(old), **copied)
         item.carried_from, item.consultation = source, old.consultation
         added.append(item.store_as(actor, action=action))
-        join_papers(item, actor=actor)
+        sync_letter_paper(item, actor=actor)
         add_filing_papers(item, actor=actor)
         _copy_papers(old, item, actor)
     return added

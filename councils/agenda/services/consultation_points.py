@@ -44,7 +44,7 @@ def consult_on_point(item: AgendaItem, *, point: str, actor: Actor, ground: str 
     item.point = point.strip()
     move_to_kind(item, BlockKind.CONSULTATION, actor=actor, action=action)
     consultation = give_number(item, ground=ground, actor=actor)
-    if not blockers.to_drafting(item, LetterKind.CONSULTATION):
+    if not blockers.drafting_blocker(item, LetterKind.CONSULTATION):
         organ = letter_texts.proposed_organ(item)
         drafts.draft_council_letter(
             item, kind=LetterKind.CONSULTATION, organ=organ, on=timezone.localdate(), actor=actor
@@ -67,14 +67,14 @@ def withdraw_point(item: AgendaItem, *, reason: str, actor: Actor) -> AgendaItem
         raise DomainError("この議題は、論点を諮問していません。")
     if not item.proposal.is_waiting:
         raise DomainError("案件は、報告を待っていません。諮問を取り下げるときは、結果を「取下げ」としてください。")
-    if letter_texts.issued_request(item.consultation_id) is not None:
+    if letter_texts.issued_consultation_letter(item.consultation_id) is not None:
         raise DomainError("諮問書を発出済みです。先に、諮問書のページで書類を取り消してください。")
     consultation = item.consultation
     item.point = ""
     item.consultation = None
     move_to_kind(item, BlockKind.REPORT, actor=actor, action=action, reason=reason)
     if consultation is not None:
-        _give_up(consultation, reason, actor)
+        _discard_consultation(consultation, reason, actor)
     words = Notice.quoting("の論点の諮問は、取りやめになりました。", f"理由：{reason}")
     tell_department(item.proposal, words, actor=actor)
     return item
@@ -121,7 +121,7 @@ def _refresh_draft(item: AgendaItem, actor: Actor) -> None:
         refresh_dispatch(dispatch_for_draft(kind, letter), on=timezone.localdate(), actor=actor)
 
 
-def _give_up(consultation: Consultation, reason: str, actor: Actor) -> None:
+def _discard_consultation(consultation: Consultation, reason: str, actor: Actor) -> None:
     for letter in consultation.letters.filter(status=PaperStatus.DRAFT):
         drafts.drop_council_letter(letter, reason=reason, actor=actor)
     was_issued = consultation.letters.filter(status=PaperStatus.ISSUED).exists()

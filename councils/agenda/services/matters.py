@@ -5,9 +5,9 @@ from django.utils import timezone
 
 from councils.agenda.matters import Matter, open_items
 from councils.agenda.services.agenda import add_item, give_number, last_block
-from councils.letters.services.meeting_papers import join_papers
+from councils.letters.services.meeting_papers import sync_letter_paper
 from councils.meetings.locks import locked_meeting
-from councils.meetings.notifications import tell_secretariat
+from councils.meetings.notifications import notify_secretariat
 from councils.models import AgendaItem, BlockKind, Consultation, Meeting
 from councils.papers.services import add_paper
 from nerima_core.history.errors import DomainError
@@ -35,7 +35,7 @@ def bring_matter(meeting: Meeting, *, matter: Matter, actor: Actor) -> AgendaIte
     item.store_as(actor, action="add_agenda_item", consultation=earlier, matter_keys=matter.keys, **link)
     if block.kind == BlockKind.CONSULTATION:
         give_number(item, actor=actor)
-        join_papers(item, actor=actor)
+        sync_letter_paper(item, actor=actor)
     if (content := matter.pdf(timezone.localdate())) or matter.text:
         add_paper(
             item,
@@ -46,5 +46,5 @@ def bring_matter(meeting: Meeting, *, matter: Matter, actor: Actor) -> AgendaIte
             is_ready=matter.is_paper_ready,
             actor=actor,
         )
-    tell_secretariat(item, "が、次第に追加されました。", actor)
+    notify_secretariat(item, "が、次第に追加されました。", actor)
     return item

@@ -18,7 +18,7 @@ def was_heard(outcome: Outcome) -> bool:
     return outcome.result != Result.CONTINUED or outcome.vote is not None
 
 
-def follow_result(outcome: Outcome, proposal: Proposal, actor: Actor) -> bool:
+def apply_point_result(outcome: Outcome, proposal: Proposal, actor: Actor) -> bool:
     """Apply the outcome of a consultation on a point to the locked proposal, and notify its department.
 
     Return whether this outcome marked the proposal as reported; an earlier meeting may already have done so.
@@ -36,7 +36,7 @@ def follow_result(outcome: Outcome, proposal: Proposal, actor: Actor) -> bool:
     return is_reported
 
 
-def follow_undo(outcome: Outcome, *, actor: Actor, action: str, reason: str) -> None:
+def undo_point_result(outcome: Outcome, *, actor: Actor, action: str, reason: str) -> None:
     """Clear the council date and consultation number from the proposal's records when a point's outcome is undone."""
     item = outcome.item
     if item.point and item.proposal is not None and item.consultation is not None:

@@ -23,11 +23,11 @@ from councils.agenda.forms import (
     NumberForm,
     RemoveForm,
 )
-from councils.agenda.matters import waiting_for
+from councils.agenda.matters import pending_matters_for
 from councils.agenda.services import agenda as services
 from councils.agenda.services.matters import bring_matter
 from councils.agenda.sheets import CODE, printed_values
-from councils.letters.letter_texts import issued_request
+from councils.letters.letter_texts import issued_consultation_letter
 from councils.meetings.services.pending_items import add_waiting_matters
 from councils.meetings.views.excerpts import excerpt_pdf
 from councils.meetings.views.preparation import preparation_page
@@ -40,13 +40,13 @@ from councils.meetings.views.steps import (
 )
 from councils.minutes import confidentiality
 from councils.models import AgendaBlock, AgendaItem, Consultation, MeetingStatus
-from councils.papers.enclosures import join_incident_report
+from councils.papers.enclosures import attach_incident_report
 from councils.strike_outs import CONSULTATION
 from nerima_core.common.views import htmx_redirect
 from nerima_core.organization.http import SignedInRequest
 from nerima_core.printing import output, sheets
 from nerima_core.printing.responses import pdf_response
-from nerima_core.web.error_handling import errors_to_message, refuse_output
+from nerima_core.web.error_handling import errors_to_message, redirect_if_facts_changed
 from nerima_core.web.side_effects import side_effects_as_message
 from nerima_core.web.strike_outs import StrikeOutView
 
@@ -126,7 +126,7 @@ class AddAgendaItemView(AgendaFormView):
             if isinstance(given["block"], str):
                 given["block"] = services.add_block(self.object, kind=given["block"], actor=self.user)
             item = services.add_item(actor=self.user, **given)
-            join_incident_report(item, actor=self.user)
+            attach_incident_report(item, actor=self.user)
             if item.lacks_number and "numbered" in self.request.GET:
                 services.give_number(item, actor=self.user)
             return item
@@ -144,7 +144,7 @@ class BringMatterView(StepView):
         """Where one meeting alone can take the matter, its page offers it."""
         key = request.GET.get("matter")
         meetings = list(self.get_form().fields["meeting"].queryset)
-        if len(meetings) == 1 and any(matter.key == key for matter in waiting_for(meetings[0], self.today)):
+        if len(meetings) == 1 and any(matter.key == key for matter in pending_matters_for(meetings[0], self.today)):
             return htmx_redirect(request, reverse("view_agenda", args=[meetings[0].pk], query={"chosen": key}))
         return super().get(request, *args, **kwargs)
 
@@ -207,7 +207,7 @@ class RemoveAgendaItemView(ItemFormView):
 
     def get_explanation(self) -> str:
         subject = super().get_explanation()
-        if self.object.consultation_id is None or issued_request(self.object.consultation_id) is None:
+        if self.object.consultation_id is None or issued_consultation_letter(self.object.consultation_id) is None:
             return subject
         return (
             f"「{subject}」は、諮問書を発出済みです。取下げや先送りを会議の記録に残すときは、削除せず、"
@@ -251,7 +251,7 @@ def print_agenda(request: SignedInRequest, pk: int) -> HttpResponse:
     meeting = find_meeting(request, "print_agenda", pk)
     hidden = list(confidentiality.hidden_items(request.user).filter(meeting=meeting, is_removed=False))
     changes = agenda_changes(meeting, hidden={item.pk for item in hidden})
-    if refusal := refuse_output(request, changes, reverse("view_agenda", args=[pk])):
+    if refusal := redirect_if_facts_changed(request, changes, reverse("view_agenda", args=[pk])):
         return refusal
     if "public" in request.GET:
         hidden = [item for item in meeting.items.all() if item.is_closed]

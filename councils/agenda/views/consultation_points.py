@@ -3,7 +3,7 @@
 from councils.agenda import consultation_points
 from councils.agenda.forms import GroundForm, PointForm
 from councils.agenda.services import consultation_points as services
-from councils.letters.letter_texts import issued_request
+from councils.letters.letter_texts import issued_consultation_letter
 from councils.letters.steps import next_url
 from councils.meetings.views.steps import MeetingFormView, MeetingPartMixin
 from councils.models import AgendaItem, CouncilLetter, LetterKind
@@ -35,7 +35,7 @@ class ConsultOnPointView(ItemStepView):
     def get_success_message(self, result: AgendaItem) -> str:
         if not self.object.point:
             return f"「{result}」の論点を、{result.consultation}としました。"
-        if issued_request(result.consultation_id) is not None:
+        if issued_consultation_letter(result.consultation_id) is not None:
             return "論点を保存しました。発出済みの諮問書は変わらないため、訂正の書類を作成してください。"
         return "論点を保存しました。"
 

@@ -43,7 +43,7 @@ def draft_council_letter(
     action = DRAFT_ACTIONS[kind]
     locked_meeting(item.meeting, actor, action)
     item = AgendaItem.objects.get(pk=item.pk)
-    if obstacle := blockers.to_drafting(item, kind):
+    if obstacle := blockers.drafting_blocker(item, kind):
         raise DomainError(obstacle)
     existing = CouncilLetter.objects.current().filter(consultation__items=item, kind=kind).last()
     if existing is not None:
@@ -56,7 +56,7 @@ def draft_council_letter(
     letter_texts.fill(letter, {})
     _attach(letter, upload, actor)
     letter.store_as(actor, action=action)
-    approvals.note_facts(_KIND, letter, actor=actor, action=action)
+    approvals.store_fact_snapshot(_KIND, letter, actor=actor, action=action)
     return letter
 
 
@@ -76,7 +76,7 @@ def draft_correction(old: CouncilLetter, sentence: str, on: date, actor: Actor) 
         letter.upload = None  # The uploaded PDF is out of date.
     letter_texts.fill(letter, Dispatch.objects.of(_KIND, old.pk).get().made_from)
     letter.store_as(actor, action=action)
-    approvals.note_facts(_KIND, letter, actor=actor, action=action)
+    approvals.store_fact_snapshot(_KIND, letter, actor=actor, action=action)
     return letter
 
 
@@ -112,7 +112,7 @@ def edit_council_letter(
     return letter
 
 
-def take_facts(letter: CouncilLetter, made_from: Snapshot, actor: Actor) -> None:
+def refresh_draft(letter: CouncilLetter, made_from: Snapshot, actor: Actor) -> None:
     """Update a locked draft letter from the current meeting data, and clear the chair's confirmation."""
     if obstacle := blockers.missing_source(letter):
         raise DomainError(obstacle)

@@ -9,11 +9,11 @@ from councils.follow_ups.services import create_followup, values_from
 from councils.keeping import LETTERS
 from councils.letters import letter_texts, queries
 from councils.letters.services.drafts import require_finished
-from councils.letters.services.meeting_papers import join_papers
+from councils.letters.services.meeting_papers import sync_letter_paper
 from councils.models import CouncilLetter, OpinionPublication
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.papers import PaperStatus
-from nerima_core.dispatches.services.issuance import NO_PARTICULARS, IssueDetails, issue
+from nerima_core.dispatches.services.issuance import NO_ISSUE_DETAILS, IssueDetails, issue
 from nerima_core.files import services as files
 from nerima_core.files.gate.services import require_cleared
 from nerima_core.history.errors import DomainError
@@ -37,7 +37,7 @@ def issue_council_letter(
     on: date,
     actor: Actor,
     allow_missing: bool = False,
-    particulars: IssueDetails = NO_PARTICULARS,
+    particulars: IssueDetails = NO_ISSUE_DETAILS,
 ) -> CouncilLetter:
     """Issue the council letter and store its final PDF.
 
@@ -59,8 +59,8 @@ def issue_council_letter(
         letter.store_as(actor, action=ACTION)
     if letter.is_opinion:
         _end_earlier_publications(letter, actor)
-        _note_conditions(letter, actor)
-    pass_on(letter, "が発出されました。", on, actor)
+        _create_condition_followup(letter, actor)
+    propagate_letter_change(letter, "が発出されました。", on, actor)
     return letter
 
 
@@ -74,7 +74,7 @@ def _end_earlier_publications(opinion: CouncilLetter, actor: Actor) -> None:
         publication.store_as(actor, action=ACTION, withheld_reason="新しい答申書を発出したため")
 
 
-def _note_conditions(opinion: CouncilLetter, actor: Actor) -> None:
+def _create_condition_followup(opinion: CouncilLetter, actor: Actor) -> None:
     """Create a follow-up (要対応事項) from the opinion's conditions and supplementary opinion (付帯意見).
 
     Does nothing if a proposal already tracks them, or if the result was entered as a historical record.
@@ -98,7 +98,7 @@ def require_ready(letter: CouncilLetter) -> None:
         require_cleared(letter.upload)
 
 
-def pass_on(letter: CouncilLetter, words: str, on: date, actor: Actor) -> None:
+def propagate_letter_change(letter: CouncilLetter, words: str, on: date, actor: Actor) -> None:
     """Update the meeting papers, or notify the departments, after a letter is issued or cancelled.
 
     A consultation letter (諮問書) updates the papers. An opinion (答申書) sends a notice that ends in `words`; the
@@ -106,7 +106,7 @@ def pass_on(letter: CouncilLetter, words: str, on: date, actor: Actor) -> None:
     """
     if not letter.is_opinion:
         for item in queries.items_of(letter.consultation):
-            join_papers(item, actor=actor)
+            sync_letter_paper(item, actor=actor)
         return
     office = holders([Role.OFFICE], on)
     readers = set()

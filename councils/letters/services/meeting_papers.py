@@ -2,7 +2,7 @@
 
 from django.db.models import Q, QuerySet
 
-from councils.letters.letter_texts import issued_request
+from councils.letters.letter_texts import issued_consultation_letter
 from councils.models import AgendaItem, CouncilLetter, LetterKind, MeetingPaper
 from councils.papers.readiness import UNDER_WAY
 from councils.papers.services import add_paper, remove_paper
@@ -16,7 +16,7 @@ def letter_papers(item: AgendaItem) -> QuerySet[MeetingPaper]:
     return item.papers.filter(file__digest__in=letters.values("file__digest"))
 
 
-def join_papers(item: AgendaItem, *, actor: Actor) -> None:
+def sync_letter_paper(item: AgendaItem, *, actor: Actor) -> None:
     """Make the agenda item's meeting papers contain only the consultation letter (諮問書) now in force, if any.
 
     Other papers are untouched. A correction inherits the paper number (資料番号) of the letter that it replaces. Does
@@ -30,7 +30,7 @@ def join_papers(item: AgendaItem, *, actor: Actor) -> None:
         remove_paper(paper, actor=actor)
         number = paper.number
         branch = paper.branch
-    letter = issued_request(item.consultation_id)
+    letter = issued_consultation_letter(item.consultation_id)
     if letter is not None and letter.file is not None:
         add_paper(
             item,

@@ -19,7 +19,7 @@ def publish_opinion(letter: CouncilLetter, *, on: date, actor: Actor) -> Opinion
     A republished opinion keeps its URL and original publication date. Raises DomainError, FileHeld.
     """
     letter = lock_and_authorize(letter, actor, "publish_opinion")
-    if obstacle := blockers.to_publication(letter):
+    if obstacle := blockers.publication_blocker(letter):
         raise DomainError(obstacle)
     if letter.upload is not None:
         require_cleared(letter.upload)
@@ -36,7 +36,7 @@ def withhold_opinion(letter: CouncilLetter, *, reason: str, actor: Actor) -> Opi
     """
     letter = lock_and_authorize(letter, actor, "withhold_opinion")
     if not letter.is_opinion:
-        raise DomainError(blockers.to_publication(letter))
+        raise DomainError(blockers.publication_blocker(letter))
     return _publication_of(letter).store_as(actor, action="withhold_opinion", reason=reason, withheld_reason=reason)
 
 

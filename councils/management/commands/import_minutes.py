@@ -12,7 +12,7 @@ from django.db import transaction
 
 from councils.keeping import MINUTES
 from councils.minutes.importing import Plan, plan_of
-from councils.minutes.importing.datatypes import NOBODY, ImportIssue, Severity
+from councils.minutes.importing.datatypes import SUMMARY_LABEL, ImportIssue, Severity
 from councils.minutes.importing.line_roles import Answers, LineRole, Value
 from councils.minutes.importing.review import values_of
 from councils.minutes.services.importing import UnknownMembers, import_minutes, keep_file, refusals_of
@@ -120,7 +120,7 @@ def _report(plan: Plan, refusals: list[str], options: dict[str, Any]) -> dict[st
     if plan.unknown and not options["add_members"]:
         names = "、".join(map(str, plan.unknown))
         unknown = [_item(ImportIssue(0, names, str(UnknownMembers(plan.unknown)), column=Value.ATTENDEES.label))]
-    summaries = sum(one.speaker == NOBODY for one in text.said)
+    summaries = sum(one.speaker == SUMMARY_LABEL for one in text.said)
     read = [(0, {Value(name).label: value for name, value in values_of(plan).items()})]
     read += [(item.line, {"議題": item.title, "説明担当課": item.presenter}) for item in text.items]
     read += [(one.line, {"発言者": one.speaker, "発言": one.text}) for one in text.said]

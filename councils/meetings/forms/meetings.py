@@ -13,7 +13,7 @@ from django.utils.html import format_html
 
 from councils.agenda.numbering import next_meetings, series_of, term_on
 from councils.meetings import stretches
-from councils.meetings.previous_input import typed_before
+from councils.meetings.previous_input import values_before_undo
 from councils.meetings.services.attendance import Entry, Row, office_holders, saved_row, stretches_of
 from councils.meetings.services.meetings import EDITABLE
 from councils.models import AgendaItem, Answer, Attendance, Body, Meeting, MeetingStatus, Office, Restart, Term
@@ -215,7 +215,7 @@ class CloseMeetingForm(ProjectForm):
 
 def _likely_end(meeting: Meeting) -> time | None:
     """Return the time of a close that was undone, unless the meeting went on; else now, on the day itself."""
-    closed_at: time | None = typed_before(meeting, "reopen_meeting", "ends_at").get("ends_at")
+    closed_at: time | None = values_before_undo(meeting, "reopen_meeting", "ends_at").get("ends_at")
     if closed_at and not meeting.items.filter(Q(begun_at__gt=closed_at) | Q(outcome__taken_at__gt=closed_at)).exists():
         return closed_at
     now = timezone.localtime().replace(second=0, microsecond=0)
@@ -229,7 +229,7 @@ class CancelMeetingForm(ProjectForm):
 
     @staticmethod
     def of(meeting: Meeting) -> dict[str, Any]:
-        return {"reason": typed_before(meeting, "undo_cancellation", "cancel_reason").get("cancel_reason")}
+        return {"reason": values_before_undo(meeting, "undo_cancellation", "cancel_reason").get("cancel_reason")}
 
 
 class UndoCancellationForm(ProjectForm):

@@ -22,6 +22,6 @@ class DistributionDayForm(StepForm):
     distributed_on = date_field("送付日")
 
 
-def offered_sending_day(meeting: Meeting, today: date) -> date | None:
+def default_sending_day(meeting: Meeting, today: date) -> date | None:
     """Return the default sending date for a meeting's packet: today, or None once the meeting date has passed."""
     return today if today <= meeting.held_on else None

@@ -15,7 +15,7 @@ from councils.models import Body, Convocation, Meeting, MeetingStatus
 from nerima_core.common import fiscal_year
 from nerima_core.dispatches.models import IN_FORCE, Dispatch
 from nerima_core.dispatches.services import issuance
-from nerima_core.dispatches.services.issuance import NO_PARTICULARS, IssueDetails
+from nerima_core.dispatches.services.issuance import NO_ISSUE_DETAILS, IssueDetails
 from nerima_core.files import services as files
 from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import Actor
@@ -44,7 +44,7 @@ def convene_meeting(
     document_number: str = "",
     issuer: str = "",
     has_seal: bool = False,
-    particulars: IssueDetails = NO_PARTICULARS,
+    particulars: IssueDetails = NO_ISSUE_DETAILS,
 ) -> Meeting:
     """会議の招集: the 開催通知 of today is kept as the PDF that goes out; a second one replaces the first.
 

@@ -11,7 +11,7 @@ from councils.meetings import notifications
 from councils.meetings.locks import locked_meeting
 from councils.meetings.services.meetings import save_meeting
 from councils.meetings.services.outcomes import take_back
-from councils.meetings.services.proposal_sync import align, route_of, written_by
+from councils.meetings.services.proposal_sync import route_of, sync_proposal_with_agenda, written_by
 from councils.minutes.drafting import headings_of
 from councils.minutes.services.minutes import update_headings
 from councils.models import AgendaItem, BlockKind, Meeting, MeetingStatus, Minutes, Outcome, Result
@@ -97,8 +97,8 @@ def undo_cancellation(meeting: Meeting, *, reason: str, actor: Actor, number: in
             if paper.history.latest("history_id").action == "remove_agenda_item":
                 paper.store_as(actor, action=action, reason=reason, is_removed=False)
         if item.proposal is not None:
-            align(item.proposal, actor=actor, action=action, reason=reason)
-    notifications.tell_departments(meeting, f"の中止は取り消されました。理由：{reason}", actor, also=left_out)
+            sync_proposal_with_agenda(item.proposal, actor=actor, action=action, reason=reason)
+    notifications.notify_departments(meeting, f"の中止は取り消されました。理由：{reason}", actor, also=left_out)
     return left_out
 
 

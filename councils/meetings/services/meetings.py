@@ -94,7 +94,7 @@ def edit_meeting(meeting: Meeting, *, values: Mapping[str, Any], lock: int, acto
     if meeting.status in (MeetingStatus.PREPARING, MeetingStatus.CONVENED):
         _announce_move(meeting, before, actor)
         if meeting.place != before.place and not meeting.is_written:
-            notifications.tell_departments(meeting, f"の場所は、{meeting.place or '未定'}に変更されました。", actor)
+            notifications.notify_departments(meeting, f"の場所は、{meeting.place or '未定'}に変更されました。", actor)
     return meeting
 
 
@@ -126,7 +126,7 @@ def _announce_move(meeting: Meeting, before: Meeting, actor: Actor) -> None:
     if rows:
         with suppress(AmbiguousTermError):  # 名簿を読み込む names it
             call_members(meeting, actor=actor)
-    notifications.tell_departments(
+    notifications.notify_departments(
         meeting, mailable(f"は、{_when(before)}から{_when(meeting)}に変更されました。"), actor
     )
 
@@ -251,7 +251,7 @@ def _forget_late_clock_times(meeting: Meeting, actor: Actor) -> None:
 def cancel_meeting(meeting: Meeting, *, reason: str, actor: Actor) -> Meeting:
     """中止: its files wait for another agenda, its number is free again. Raises ReasonRequired."""
     meeting = locked_meeting(meeting, actor, "cancel_meeting")
-    notifications.tell_departments(meeting, with_note("は中止となりました。", f"理由：{reason}"), actor)
+    notifications.notify_departments(meeting, with_note("は中止となりました。", f"理由：{reason}"), actor)
     for item in meeting.items.filter(is_removed=False):
         remove_agenda_item(item, actor=actor, reason=reason, is_dropped=True)
     clear_presences(meeting, actor)

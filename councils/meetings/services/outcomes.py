@@ -10,9 +10,15 @@ from councils.agenda.agenda import has_outcome
 from councils.agenda.services import point_results
 from councils.agenda.services.agenda import remove_agenda_item
 from councils.letters.queries import DECISIONS, RECENT, has_letters
-from councils.meetings.notifications import ON_THE_PAGE, tell_result, tell_secretariat, tell_undo
+from councils.meetings.notifications import SEE_MEETING_PAGE, notify_result, notify_result_undone, notify_secretariat
 from councils.meetings.quorum import clock_of, counts_since, has_quorum, members_present, quorum_needed
-from councils.meetings.services.proposal_sync import align, revoke, route_of, write_outcome, written_by
+from councils.meetings.services.proposal_sync import (
+    revoke,
+    route_of,
+    sync_proposal_with_agenda,
+    write_outcome,
+    written_by,
+)
 from councils.models import AgendaItem, BlockKind, Extent, Meeting, MeetingStatus, Method, Outcome, Result, Vote
 from councils.models.votes import APPROVALS, FITTING, NO_DECISION, result_label
 from nerima_core.common.wareki import format_date
@@ -261,13 +267,13 @@ def take_back(outcome: Outcome, *, actor: Actor, action: str, reason: str) -> No
     if outcome.result in NO_DECISION:
         _call_back(outcome, actor, reason)
     revoke(outcome, actor=actor, action=action, reason=reason)
-    tell_undo(outcome.item, reason, actor)
+    notify_result_undone(outcome.item, reason, actor)
     if proposal is None:
         return
     if has_settled and _has(proposal, route, RESULTS):
         undo_decision(proposal, route=route, reason=reason, actor=actor)
         return
-    align(proposal, actor=actor, action=action, reason=reason)
+    sync_proposal_with_agenda(proposal, actor=actor, action=action, reason=reason)
     if outcome.result == Result.CONTINUED:
         words = Notice.quoting("の継続審議（持越し）が取り消されました。", f"理由：{reason}")
         tell_department(proposal, words, actor=actor)
@@ -287,7 +293,7 @@ def _call_back(outcome: Outcome, actor: Actor, reason: str) -> None:
         if not is_open or other.meeting.status == MeetingStatus.CLOSED:
             raise MovedOn(item)
         remove_agenda_item(other, actor=actor, reason=reason)
-        tell_secretariat(other, f"は、{item.meeting}の結果が取り消されたため、次第から削除されました。", actor)
+        notify_secretariat(other, f"は、{item.meeting}の結果が取り消されたため、次第から削除されました。", actor)
 
 
 def _written(outcome: Outcome) -> int:
@@ -375,13 +381,13 @@ def _settle(draft: Outcome, actor: Actor, action: str, *, settled_before: bool =
     values = {name: getattr(draft, name) for name in ("result", "phrase", "conditions", "opinion", "decided_on")}
     outcome = write_outcome(item, moved_file=moved_file, actor=actor, action=action, **values, **more)
     if item.proposal is not None:
-        align(item.proposal, actor=actor, action=action, reason=outcome.phrase)
+        sync_proposal_with_agenda(item.proposal, actor=actor, action=action, reason=outcome.phrase)
         if outcome.opinion:
-            said = f"。{ON_THE_PAGE}" if item.is_closed else f"：{outcome.opinion}"
+            said = f"。{SEE_MEETING_PAGE}" if item.is_closed else f"：{outcome.opinion}"
             words = f"に、{item.meeting}で意見が付されました"
             tell_department(item.proposal, mailable(words + said, in_mail=f"{words}。"), actor=actor)
     if not settled_before:
-        tell_result(outcome, actor)
+        notify_result(outcome, actor)
     return outcome
 
 
@@ -394,7 +400,7 @@ def _carry_out(outcome: Outcome, actor: Actor, *, settled_before: bool) -> bool:
         return False
     proposal = lock_proposal(item.proposal)
     if item.point:
-        return point_results.follow_result(outcome, proposal, actor)
+        return point_results.apply_point_result(outcome, proposal, actor)
     if result == Result.WITHDRAWN:
         if _has(proposal, route, [*WAITING, *RESULTS]):
             raise DomainError(f"案件「{proposal}」は、取り下げられていません。先に案件のページで取り下げてください。")

@@ -11,7 +11,7 @@ from councils.agenda.services.agenda import remove_agenda_item
 from councils.meetings import notifications
 from councils.models import AgendaItem, BlockKind, MeetingStatus, Outcome, Result
 from councils.models.votes import NO_DECISION
-from councils.papers.enclosures import follow_issued_reports
+from councils.papers.enclosures import attach_issued_reports
 from incidents.models import Statement
 from nerima_core.history.signals import rows_written
 from nerima_core.history.write_context import Actor
@@ -32,7 +32,7 @@ def connect_signals() -> None:
     undo_signals.result_undone.connect(_result_undone)
     undo_signals.acceptance_undone.connect(_acceptance_undone)
     undo_signals.withdrawal_undone.connect(_withdrawal_undone)
-    rows_written.connect(follow_issued_reports, sender=Statement)
+    rows_written.connect(attach_issued_reports, sender=Statement)
 
 
 def route_of(item: AgendaItem) -> Route:
@@ -40,7 +40,7 @@ def route_of(item: AgendaItem) -> Route:
     return Route.REPORT if item.reports_filing else Route.CONSULTATION
 
 
-def align(proposal: Proposal, *, actor: Actor, action: str, reason: str = "") -> None:
+def sync_proposal_with_agenda(proposal: Proposal, *, actor: Actor, action: str, reason: str = "") -> None:
     """Update the proposal's status and deferral date from its agenda items.
 
     A pending proposal is scheduled (付議) while any of its items has no outcome. The deferral date is that of its last
@@ -64,15 +64,15 @@ def write_outcome(item: AgendaItem, *, actor: Actor, action: str, reason: str = 
     outcome = Outcome.objects.filter(item=item).first() or Outcome(item=item)
     values = _BLANK | {"decided_on": item.meeting.held_on} | values
     outcome.store_as(actor, action=action, reason=reason, **values)
-    matters.follow(outcome, actor)
+    matters.apply_outcome_to_matter(outcome, actor)
     return outcome
 
 
 def revoke(outcome: Outcome, *, actor: Actor, action: str, reason: str) -> None:
     """Mark the outcome as undone, which reopens its agenda item. Remove its vote if no other outcome uses it."""
     outcome.store_as(actor, action=action, reason=reason, is_undone=True, undone_reason=reason)
-    matters.follow(outcome, actor)
-    point_results.follow_undo(outcome, actor=actor, action=action, reason=reason)
+    matters.apply_outcome_to_matter(outcome, actor)
+    point_results.undo_point_result(outcome, actor=actor, action=action, reason=reason)
     vote = outcome.vote
     if vote is not None and not vote.outcomes.filter(is_undone=False).exists():
         vote.is_removed = True
@@ -91,8 +91,8 @@ def _result_undone(
         has_settled = outcome.moved_file if outcome.item.point else outcome.result not in NO_DECISION
         if has_settled and route_of(outcome.item) in routes:
             revoke(outcome, actor=actor, action=action, reason=reason)
-            notifications.tell_secretariat(outcome.item, "の結果が、案件のページで取り消されました。", actor)
-    align(proposal, actor=actor, action=action, reason=reason)
+            notifications.notify_secretariat(outcome.item, "の結果が、案件のページで取り消されました。", actor)
+    sync_proposal_with_agenda(proposal, actor=actor, action=action, reason=reason)
 
 
 def _acceptance_undone(proposal: Proposal, actor: Actor, action: str, reason: str, **kwargs: Any) -> None:
@@ -102,15 +102,15 @@ def _acceptance_undone(proposal: Proposal, actor: Actor, action: str, reason: st
             write_outcome(item, result=Result.WITHDRAWN, phrase=phrase, actor=actor, action=action, reason=reason)
         else:
             remove_agenda_item(item, actor=actor, reason=reason)
-        notifications.tell_secretariat(item, "は、案件の受理が取り消されたため、審議の対象外となりました。", actor)
+        notifications.notify_secretariat(item, "は、案件の受理が取り消されたため、審議の対象外となりました。", actor)
 
 
 def _withdrawal_undone(proposal: Proposal, actor: Actor, action: str, reason: str, **kwargs: Any) -> None:
     for outcome in _outcomes(proposal).filter(result=Result.WITHDRAWN) if proposal.is_waiting else ():
         if written_by(outcome) != "undo_acceptance":
             revoke(outcome, actor=actor, action=action, reason=reason)
-            notifications.tell_secretariat(outcome.item, "の取下げが、案件のページで取り消されました。", actor)
-    align(proposal, actor=actor, action=action, reason=reason)
+            notifications.notify_secretariat(outcome.item, "の取下げが、案件のページで取り消されました。", actor)
+    sync_proposal_with_agenda(proposal, actor=actor, action=action, reason=reason)
 
 
 def _outcomes(proposal: Proposal) -> QuerySet[Outcome]:

@@ -16,7 +16,7 @@ from councils.meetings.quorum import moments, quorum_shown
 from councils.meetings.services import attendance as services
 from councils.meetings.services.meetings import can_open_on
 from councils.meetings.services.replies import record_replies
-from councils.meetings.views.stages import present_page
+from councils.meetings.views.stages import current_tab_page
 from councils.meetings.views.steps import (
     MeetingActionView,
     MeetingFormView,
@@ -35,8 +35,8 @@ SECTION = "meeting_attendance"
 def meeting_attendance(request: SignedInRequest, pk: int) -> HttpResponse:
     meeting = find_meeting(request, SECTION, pk)
     if meeting.is_written:
-        return present_page(request, meeting, _replies(meeting, RepliesForm(meeting=meeting)))
-    return present_page(request, meeting, _roster(meeting, AttendanceForm(attendances=_attendances(meeting))))
+        return current_tab_page(request, meeting, _replies(meeting, RepliesForm(meeting=meeting)))
+    return current_tab_page(request, meeting, _roster(meeting, AttendanceForm(attendances=_attendances(meeting))))
 
 
 class RosterFormView(MeetingFormView):
@@ -46,7 +46,7 @@ class RosterFormView(MeetingFormView):
     section = SECTION
 
     def render_to_response(self, context: dict[str, Any], **kwargs: Any) -> HttpResponse:
-        response = present_page(self.request, self.object, context)
+        response = current_tab_page(self.request, self.object, context)
         if self.request.method == "POST":
             response.status_code = HTTPStatus.UNPROCESSABLE_ENTITY
         return response

@@ -52,9 +52,9 @@ from nerima_core.dispatches.views.mixins import IssueMixin
 from nerima_core.history.errors import DomainError
 from nerima_core.organization.http import SignedInRequest
 from nerima_core.organization.municipality import renewed_signature, signature
-from nerima_core.printing.letterhead import unset_contact
+from nerima_core.printing.letterhead import missing_contact_details
 from nerima_core.web.columns import DATE, Column, ColumnKind, extra_column, state_column
-from nerima_core.web.error_handling import errors_to_form, errors_to_message, refuse_output
+from nerima_core.web.error_handling import errors_to_form, errors_to_message, redirect_if_facts_changed
 from nerima_core.web.filters import LinkFilter, ParameterFilter, SearchFilter, YearParameter
 from nerima_core.web.lists import ListView
 from nerima_core.web.routes import link_to
@@ -114,7 +114,7 @@ class CreateMeetingView(ServiceFormView):
     def matter(self) -> matters.Matter | None:
         """What the meeting is created for, from `?matter=`. A form that is sent twice still finds it."""
         key = self.request.GET.get("matter")
-        offered = matters.waiting(self.today, also_listed=self.request.method == "POST") if key else []
+        offered = matters.pending_matters(self.today, also_listed=self.request.method == "POST") if key else []
         return next((one for one in offered if one.key == key), None)
 
     def get_explanation(self) -> str:
@@ -185,7 +185,7 @@ class ConveneMeetingView(IssueMixin, MeetingFormView):
         return self.form_invalid(form)
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        context = super().page_context(form) | {"unset": unset_contact()}
+        context = super().page_context(form) | {"unset": missing_contact_details()}
         if not form.is_bound:
             with suppress(DomainError, ValidationError):  # named once the form is sent
                 context |= self._preview({"document_number": "", **form.initial})
@@ -209,7 +209,7 @@ def print_convocation(request: SignedInRequest, pk: int) -> HttpResponse:
     if hidden := list(confidentiality.hidden_items(request.user).filter(meeting=meeting)):
         return excerpt_pdf(request, CODE, meeting, excerpt_values(meeting, hidden))
     found, back = [] if meeting.convened_on else agenda_changes(meeting), reverse("view_agenda", args=[pk])
-    return refuse_output(request, found, back) or sheet_pdf(request, CODE, meeting, f"convocation-{pk}")
+    return redirect_if_facts_changed(request, found, back) or sheet_pdf(request, CODE, meeting, f"convocation-{pk}")
 
 
 class OpenMeetingView(MeetingActionView):

@@ -8,7 +8,7 @@ from django.utils import timezone
 from councils.agenda import agenda
 from councils.meetings import steps
 from councils.meetings.discrepancies import discrepancies
-from councils.meetings.forms.papers import DistributionDayForm, offered_sending_day
+from councils.meetings.forms.papers import DistributionDayForm, default_sending_day
 from councils.meetings.sections import meeting_frame
 from councils.meetings.services.meetings import can_open_on
 from councils.meetings.summary_cards import Card
@@ -49,7 +49,7 @@ class MeetingPage:
     def context(self) -> dict[str, object]:
         """Return the context of councils/meeting/page.html."""
         minutes = self.steps.minutes
-        sending_day = offered_sending_day(self.meeting, self.today)
+        sending_day = default_sending_day(self.meeting, self.today)
         return {
             **meeting_frame(self.meeting, self.user, self.view),
             "may": self.may,

@@ -17,10 +17,10 @@ from nerima_core.organization.http import SignedInRequest
 @require_GET
 @with_request_cache
 def view_meeting(request: SignedInRequest, pk: int) -> HttpResponse:
-    return present_page(request, find_meeting(request, "view_meeting", pk))
+    return current_tab_page(request, find_meeting(request, "view_meeting", pk))
 
 
-def present_page(request: SignedInRequest, meeting: Meeting, roster: Roster | None = None) -> HttpResponse:
+def current_tab_page(request: SignedInRequest, meeting: Meeting, roster: Roster | None = None) -> HttpResponse:
     view = present_view(meeting, request.user)
     if view == RESULTS:
         return results_page(request, meeting, roster=roster)

@@ -9,7 +9,7 @@ from typing import Any
 
 from django import forms
 
-from councils.minutes.attendee_suggestions import explainers_of, heads_of, regulars_of, titles_in
+from councils.minutes.attendee_suggestions import explainers_of, heads_of, regular_attendees, titles_in
 from councils.minutes.drafting import ward_side_of
 from councils.minutes.importing.speakers import MEMBER_ROLES
 from councils.minutes.services.utterances import MemberNamed, SpeakerCheck
@@ -23,7 +23,7 @@ _MAX_EXPLAINER = 60
 _MAX_TITLE = 80
 
 
-class OfferField(forms.MultipleChoiceField):
+class SuggestionsField(forms.MultipleChoiceField):
     """Checkboxes for suggested job titles. Any value is accepted, even if it is no longer suggested on submission."""
 
     def __init__(self, label: str, titles: Iterable[str]) -> None:
@@ -39,7 +39,7 @@ class SpeakerFieldsForm(ProjectForm):
 
     explained: Sequence[AgendaItem] = ()
 
-    def add_offers(
+    def add_attendee_suggestions(
         self, meeting: Meeting, items: Sequence[AgendaItem], named: Sequence[str], *, speakers: Sequence[str] = ()
     ) -> None:
         """Add checkboxes that suggest attendees, omitting the titles already in `named`.
@@ -49,12 +49,12 @@ class SpeakerFieldsForm(ProjectForm):
         self.meeting = meeting
         self.heads = heads_of(items, meeting.held_on)
         heads = [title for item in items for title in self.heads[item.pk].values()]
-        likely = [*regulars_of(meeting), *heads, *explainers_of(items), *speakers]
+        likely = [*regular_attendees(meeting), *heads, *explainers_of(items), *speakers]
         self.offered = [title for title in likely if title not in named]
-        self.fields["attending"] = OfferField("出席者の候補", self.offered)
+        self.fields["attending"] = SuggestionsField("出席者の候補", self.offered)
 
     def add_explainers(self, items: Sequence[AgendaItem]) -> None:
-        """Add an explainer field and its suggestions for each agenda item. Call `add_offers` first.
+        """Add an explainer field and its suggestions for each agenda item. Call `add_attendee_suggestions` first.
 
         Only the explainers that this user changes are saved.
         """
@@ -69,7 +69,7 @@ class SpeakerFieldsForm(ProjectForm):
                 widget=forms.TextInput(attrs={"autocomplete": "off", "aria-label": f"説明者：{item}"}),
             )
             heads = [] if item.explainer else list(self.heads[item.pk].values())
-            self.fields[f"explaining-{item.pk}"] = OfferField(f"「{item}」の説明者の候補", heads)
+            self.fields[f"explaining-{item.pk}"] = SuggestionsField(f"「{item}」の説明者の候補", heads)
 
     def explainer_fields(self, item: AgendaItem) -> dict[str, Any]:
         """Return the context for `councils/_explainer.html`: the agenda item and its bound explainer fields."""
@@ -123,7 +123,7 @@ class WardSpeakersForm(SpeakerFieldsForm):
         self.initial["titles"] = "、".join(self.named)
         self.fields["shown_titles"] = forms.CharField(widget=forms.HiddenInput, required=False)
         self.initial["shown_titles"] = self.initial["titles"]
-        self.add_offers(meeting, items, self.named)
+        self.add_attendee_suggestions(meeting, items, self.named)
         self.add_explainers(items)
 
     @property
@@ -133,11 +133,11 @@ class WardSpeakersForm(SpeakerFieldsForm):
 
     def clean(self) -> dict[str, Any]:
         if not self.errors:
-            self._keep_later_changes()
+            self._merge_concurrent_changes()
         self.clean_speakers("titles")
         return self.cleaned_data
 
-    def _keep_later_changes(self) -> None:
+    def _merge_concurrent_changes(self) -> None:
         """Merge into the submitted job titles any that another user added or removed since the page was loaded.
 
         The page typically stays open throughout a meeting.

@@ -59,7 +59,7 @@ class SettleMinutesForm(SpeakerFieldsForm):
                 localize_lazy("区側の出席者"), rows=2, required=False, help_text="職名を「、」で区切ります。"
             )
             if not minutes.imported_from_id:
-                self.add_offers(minutes.meeting, list(minutes.meeting.items.filter(is_removed=False)), [])
+                self.add_attendee_suggestions(minutes.meeting, list(minutes.meeting.items.filter(is_removed=False)), [])
                 if not self.offered:
                     del self.fields["attending"]
         if needs_reason(minutes) or "reason" in self.data:  # what was typed stays if the marks have gone meanwhile

@@ -11,11 +11,11 @@ from django.http import QueryDict
 
 from councils.minutes.absentees import absentees
 from councils.minutes.attendee_suggestions import titles_in
-from councils.minutes.changes import following_headings
+from councils.minutes.changes import live_headings
 from councils.minutes.drafting import explanation_of
 from councils.minutes.forms.attending_officials import SpeakerFieldsForm
 from councils.minutes.forms.minutes import SPEAKERS
-from councils.minutes.ordering import OPENING, Section, agenda_lines, arranged, sections_of, words_of
+from councils.minutes.ordering import OPENING, Section, agenda_lines, ordered_utterances, printed_content, sections_of
 from councils.minutes.services.minutes import HEADINGS
 from councils.minutes.services.utterances import MemberNamed, SpeakerCheck
 from councils.minutes.transcript import MAX_TRANSCRIPT, Transcript, read_transcript
@@ -62,11 +62,11 @@ class MinutesEditorForm(SpeakerFieldsForm):
 
     def __init__(self, data: QueryDict | None = None, *, minutes: Minutes, page: str | None = None) -> None:
         super().__init__(None if data is None else data.copy())
-        vars(minutes).update(following_headings(minutes))  # Like a ModelForm, update the instance without saving it.
+        vars(minutes).update(live_headings(minutes))  # Like a ModelForm, update the instance without saving it.
         self.minutes = minutes
         self.lines = agenda_lines(minutes.meeting)
-        rows = arranged(minutes, self.lines)
-        self.initial["seen"] = _digest([*(getattr(minutes, name) for name in HEADINGS), *map(words_of, rows)])
+        rows = ordered_utterances(minutes, self.lines)
+        self.initial["seen"] = _digest([*(getattr(minutes, name) for name in HEADINGS), *map(printed_content, rows)])
         self.sections = sections_of(rows, self.lines)
         self.absent = absentees(minutes, rows)
         self.page = Paginator([row for row in rows if not row.kind], PER_PAGE).get_page(page)
@@ -101,7 +101,7 @@ class MinutesEditorForm(SpeakerFieldsForm):
             # Imported minutes list their own attendees, so no department head is suggested.
             items = [] if minutes.imported_from_id else [line.item for line in self.lines]
             speakers = [label for label in self.absent if label not in Office.labels]
-            self.add_offers(minutes.meeting, items, titles_in(minutes.ward_side), speakers=speakers)
+            self.add_attendee_suggestions(minutes.meeting, items, titles_in(minutes.ward_side), speakers=speakers)
             if minutes.follows_record:
                 self.add_explainers(items)
 

@@ -9,7 +9,7 @@ from django import forms
 from councils.minutes.importing.datatypes import Severity
 from councils.minutes.importing.line_roles import Answers, LineRole, Value
 from councils.minutes.importing.preview import Plan
-from councils.minutes.importing.review import alike, values_of
+from councils.minutes.importing.review import group_by_question, values_of
 from councils.models import Body
 from nerima_core.common.forms import ProjectForm
 from nerima_core.common.wareki import format_date
@@ -130,7 +130,7 @@ class ReviewForm(ProjectForm):
 
     def _answer(self, answers: Answers, how: str, key: str) -> None:
         """Apply `how` ("accept" or a line role) to the question `key` and identical ones, updating `answers`."""
-        for group in alike(self.plan.questions()):
+        for group in group_by_question(self.plan.questions()):
             if group.first.key == key and how == "accept":
                 answers.accepted |= {doubt.key for doubt in group.doubts if doubt.weight != Severity.MISSING}
             elif group.first.key == key and how in group.first.others:

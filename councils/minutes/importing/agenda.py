@@ -69,7 +69,7 @@ def marker_of(line: str) -> Marker | None:
     return Marker(f"・{style}" if marker["bullet"] else style, int(number[0]))
 
 
-def names_itself(line: str) -> bool:
+def has_item_label(line: str) -> bool:
     """Return whether the line explicitly labels itself as an agenda item, as in 「議題1 …」 or 「諮問第8号 …」."""
     marker, rest = marker_of(line), without_marker(line)
     consultation = _CONSULTATION.match(rest)
@@ -82,7 +82,7 @@ def is_heading_of_item(line: str) -> bool:
     """Return whether the line is phrased like the title of an agenda item. Bullet points do not count."""
     if len(line) > 400 or is_prose(line) or line.startswith(("・", "※")):
         return False
-    return names_itself(line) or bool(_ABOUT.search(read_item(0, without_marker(line)).title))
+    return has_item_label(line) or bool(_ABOUT.search(read_item(0, without_marker(line)).title))
 
 
 def is_bulleted_title(line: str) -> bool:
@@ -104,11 +104,11 @@ def is_detail(bullet: str, above: str) -> bool:
 
 def _may_belong_to(line: str, above: str) -> bool:
     rest = without_marker(line)
-    is_its_own = block_of(line) or names_itself(line) or _HANDOUT.match(rest) or is_tail(rest)
-    return not (is_its_own or block_of(above) or _own_block(above))
+    is_its_own = block_of(line) or has_item_label(line) or _HANDOUT.match(rest) or is_presenter_or_papers(rest)
+    return not (is_its_own or block_of(above) or _roman_numeral_block(above))
 
 
-def is_set_off(line: str) -> bool:
+def is_styled_as_subtitle(line: str) -> bool:
     """Return whether the line is enclosed in dashes or brackets like a subtitle, as in 「～保存期間の見直し～」.
 
     Notes on the proceedings, such as 「―― 資料１に基づいて説明 ――」, do not count.
@@ -142,9 +142,9 @@ def fits_list(line: str, last: str, *, is_next_heading: bool) -> bool:
         return True
     if marker := marker_of(line):
         return not is_next_heading or bool((above := marker_of(last)) and marker.follows(above))
-    is_plain_list = not marker_of(last) and not is_heading_of_item(last) and not is_tail(last)
+    is_plain_list = not marker_of(last) and not is_heading_of_item(last) and not is_presenter_or_papers(last)
     is_first = not last or bool(block_of(last))
-    return bool(_own_block(line) or _ABOUT.search(line)) or ("\t" not in line and (is_first or is_plain_list))
+    return bool(_roman_numeral_block(line) or _ABOUT.search(line)) or ("\t" not in line and (is_first or is_plain_list))
 
 
 def item_named(line: str, items: list[ParsedAgendaItem], *, exactly: bool = False) -> ParsedAgendaItem | None:
@@ -163,7 +163,7 @@ def item_named(line: str, items: list[ParsedAgendaItem], *, exactly: bool = Fals
     if same := [item for item in (*numbered, *items) if title and _key(item.title) == title]:
         return same[0]
     if not title:
-        return numbered[0] if len(numbered) == 1 and names_itself(line) else None
+        return numbered[0] if len(numbered) == 1 and has_item_label(line) else None
     near = [item for item in numbered if _is_similar(title, _key(item.title))]
     return near[0] if len(near) == 1 and not exactly else None
 
@@ -198,7 +198,7 @@ def read_item(number: int, text: str) -> ParsedAgendaItem:
     """
     item = ParsedAgendaItem(number, 0)
     if papers := _PAPERS.search(text):
-        item.papers, text = _numbers(papers["list"]), text[: papers.start()]
+        item.papers, text = _paper_numbers(papers["list"]), text[: papers.start()]
         if presenter := _ANY_PRESENTER.search(text):
             item.presenter, text = presenter[1], text[: presenter.start()]
         text = re.sub(f"(?<![ァ-ン])[{re.escape(_LEADER)}]+$", "", text)
@@ -228,7 +228,7 @@ def read_agenda(
         earlier = [item for block in blocks for item in block.items]
         for number, text in _entries(run):
             item = read_item(number, without_marker(text))
-            if block := block_of(text) or _own_block(text):
+            if block := block_of(text) or _roman_numeral_block(text):
                 blocks.append(block)
                 headed.append((number, text, block))
                 titles[number] = None
@@ -238,7 +238,7 @@ def read_agenda(
                 titles[number], by_number[number].stored = named, f"{named.line}行目の議題"
                 _add_repeated(named, item, text, doubts)
             elif item.title:
-                _place(item, text, blocks, doubts)
+                _add_to_block(item, text, blocks, doubts)
                 titles[number], by_number[number].stored = item, f"{blocks[-1].heading}：{item.title}"
             else:
                 doubts.append(ImportIssue(number, text, "議題の件名がありません。取り込みません。", Severity.OPEN))
@@ -268,7 +268,7 @@ def _add_repeated(item: ParsedAgendaItem, again: ParsedAgendaItem, text: str, do
         doubts.append(ImportIssue(again.line, text, question, Severity.OPEN))
 
 
-def _own_block(text: str) -> Block | None:
+def _roman_numeral_block(text: str) -> Block | None:
     """Return a Block if the text is a Roman numeral followed by any short heading, or else None."""
     found = re.fullmatch(r"[Ⅰ-Ⅻ][.．]?\s*(\S.{0,11})", text)
     return Block(BlockKind.OTHER, found[1]) if found and "について" not in text else None
@@ -284,7 +284,10 @@ def _entries(lines: Lines) -> Lines:
     for number, line in lines:
         so_far = without_marker(entries[-1][1]) if entries else ""
         if entries and continues(last, line):
-            entries[-1] = (entries[-1][0], entries[-1][1] + ("\t" if is_tail(line) or not so_far else "") + line)
+            entries[-1] = (
+                entries[-1][0],
+                entries[-1][1] + ("\t" if is_presenter_or_papers(line) or not so_far else "") + line,
+            )
         else:
             entries.append((number, line))
         last = line
@@ -294,9 +297,9 @@ def _entries(lines: Lines) -> Lines:
 def continues(last: str, line: str) -> bool:
     """Return whether `line` continues the agenda item on the previous line, `last`."""
     so_far = without_marker(last)
-    if block_of(last) or _own_block(last) or _PAPERS.search(so_far) or block_of(line):
+    if block_of(last) or _roman_numeral_block(last) or _PAPERS.search(so_far) or block_of(line):
         return False
-    if is_tail(line):
+    if is_presenter_or_papers(line):
         return True
     if _MARKER.match(line) or _HANDOUT.match(line):
         return False
@@ -306,13 +309,13 @@ def continues(last: str, line: str) -> bool:
     return is_cut(last) and not last.endswith("について") and not _CONSULTATION.match(line) and bool(is_whole)
 
 
-def is_tail(line: str) -> bool:
+def is_presenter_or_papers(line: str) -> bool:
     """Return whether the line contains only a presenting department, paper numbers, or both."""
     rest = _PAPERS.sub("", line).rstrip("―─－-…‥・. \u3000\t")
     return not rest or bool(_PRESENTER.fullmatch(rest) or _ANY_PRESENTER.fullmatch(_PAPERS.sub("", line)))
 
 
-def _place(item: ParsedAgendaItem, text: str, blocks: list[Block], doubts: list[ImportIssue]) -> None:
+def _add_to_block(item: ParsedAgendaItem, text: str, blocks: list[Block], doubts: list[ImportIssue]) -> None:
     """Append the item to the current agenda block, starting a new block if its kind differs.
 
     An item's own text can mark it as a consultation (諮問) or a report (報告).
@@ -329,7 +332,7 @@ def _place(item: ParsedAgendaItem, text: str, blocks: list[Block], doubts: list[
     blocks[-1].items.append(item)
 
 
-def _numbers(words: str) -> list[tuple[int, int]]:
+def _paper_numbers(words: str) -> list[tuple[int, int]]:
     """Parse paper numbers such as 「1、2-1～2-3」 into (number, branch) pairs, expanding ranges."""
     papers: list[tuple[int, int]] = []
     for until, figures, twig in re.findall(r"([〜~])?(?:資料)?(\d+)(?:[-‐−ー](\d+))?", fold(words)):
@@ -348,6 +351,6 @@ def _add_handouts(lines: Lines, items: list[ParsedAgendaItem], doubts: list[Impo
         found = _HANDOUT.fullmatch(without_marker(line))
         named = [item for item in items if found and fold(found[2]) == fold(item.title)]
         if found and len(named) == 1:
-            named[0].papers += [paper for paper in _numbers(found[1]) if paper not in named[0].papers]
+            named[0].papers += [paper for paper in _paper_numbers(found[1]) if paper not in named[0].papers]
         else:
             doubts.append(ImportIssue(number, line, "どの議題の資料か分かりません。取り込みません。"))

@@ -52,7 +52,7 @@ def is_marked_absent(part: str) -> bool:
     return "欠" in part and bool(_OWN_ABSENCE.search(part[:_LONGEST]))
 
 
-def remark_doubts(remarks: Sequence[tuple[int, str]], listed: Sequence[Name]) -> Iterator[ImportIssue]:
+def remark_issues(remarks: Sequence[tuple[int, str]], listed: Sequence[Name]) -> Iterator[ImportIssue]:
     """Yield an import note for each unused (line, remark), or a question if the remark may affect attendance."""
     for line, remark in remarks:
         words = fold(remark)[:_LONGEST]

@@ -114,7 +114,7 @@ def groups_of(text: str, group: LineRole, *, is_chosen: bool) -> tuple[LineRole,
 
     `group` is the group in effect above the line.
     """
-    found = [one for one, _ in _stretches(text, group, is_chosen=is_chosen)]
+    found = [one for one, _ in _labelled_segments(text, group, is_chosen=is_chosen)]
     # A bracketed absence ends at its closing bracket.
     is_aside = len(found) > 1 and re.search(r"[（(]欠席\w*[：:][^（(]*[）)]$", text)
     return found[0], found[-2 if is_aside else -1]
@@ -171,7 +171,7 @@ def _read(stretches: list[tuple[int, LineRole, str]], doubts: list[ImportIssue])
                 unused += [(number, note) for note in _NOTE.findall(part) if _is_remark(note)]
     found.members = [name for name in found.members if name not in remarked]
     found.absent = list(dict.fromkeys([*found.absent, *remarked]))
-    doubts += remarks.remark_doubts(unused, [*found.members, *found.absent])
+    doubts += remarks.remark_issues(unused, [*found.members, *found.absent])
     found.printed = _printed(printed[LineRole.ATTENDEES], printed[LineRole.ABSENT])
     counts = [int(count) for text in printed[LineRole.ATTENDEES] for count in _COUNT.findall(text)]
     if counts and found.members and not {len(found.members), len(found.members) + len(found.officials)} & {*counts}:
@@ -210,7 +210,7 @@ def _groups(lines: list[MinutesLine], doubts: list[ImportIssue]) -> Iterator[tup
             goes_on = goes_on and line.role == LineRole.LEFT_OUT  # Skip a page number.
             continue
         is_rest = goes_on and line.value == line.text and not line.is_chosen and not has_label(line.value)
-        if is_rest and line.role != LineRole.OFFICIALS and _parts_two_names(joined[-1].value, line.value):
+        if is_rest and line.role != LineRole.OFFICIALS and _breaks_between_names(joined[-1].value, line.value):
             question = "上の行の最後の氏名とは、別の委員として読みました。続きであれば、氏名を修正してください。"
             doubts.append(ImportIssue(line.number, line.text, question, Severity.RISKY, column=line.role.label))
             is_rest = False
@@ -221,11 +221,11 @@ def _groups(lines: list[MinutesLine], doubts: list[ImportIssue]) -> Iterator[tup
         is_whole = line.value.endswith(("、", "委員", "長", "名")) or "\t" in line.text
         goes_on = (is_cut(line.text) and "、" in line.value and not is_whole) or line.value.endswith("委")
     for line in joined:
-        stretches = _stretches(line.value, line.role, is_chosen=line.is_chosen)
+        stretches = _labelled_segments(line.value, line.role, is_chosen=line.is_chosen)
         yield from ((line.number, group, text) for group, text in stretches if text)
 
 
-def _parts_two_names(above: str, below: str) -> bool:
+def _breaks_between_names(above: str, below: str) -> bool:
     """Return whether a line break in a list falls between two names rather than inside one.
 
     It does if the text on each side is at least as long as the shortest other name on the upper line.
@@ -240,7 +240,7 @@ def _bare(part: str) -> str:
     return _ROLES.sub("", fold(_NOTE.sub("", part)))
 
 
-def _stretches(line: str, group: LineRole, *, is_chosen: bool) -> Iterator[tuple[LineRole, str]]:
+def _labelled_segments(line: str, group: LineRole, *, is_chosen: bool) -> Iterator[tuple[LineRole, str]]:
     """Split a line at its attendee group labels, and yield (group, text) for each segment.
 
     A label at the start of the line does not override a role chosen by the user (`is_chosen`).
@@ -288,7 +288,7 @@ def _names(part: str, number: int, doubts: list[ImportIssue]) -> list[Name]:
     text = _NOTE.sub(lambda note: note[0] if _is_distinction(note[1]) else " ", text)
     names = []
     for words in _ROLES.split(_NO_NAME.sub(" ", remarks.without_closing_words(text.strip())))[::2]:
-        for written in _apart(words.strip(f" \u3000：:◎○〇※。{PASTED_BULLETS}")):
+        for written in _split_names(words.strip(f" \u3000：:◎○〇※。{PASTED_BULLETS}")):
             mark = _NOTE.search(written)
             surname, _, given = joined_name(re.sub("(?<=..)[氏様]$", "", _NOTE.sub("", written))).partition("\u3000")
             if _COLUMN.fullmatch(surname + given) or _AFFILIATION.fullmatch(surname + given):
@@ -313,7 +313,7 @@ def _is_distinction(note: str) -> bool:
     )
 
 
-def _apart(words: str) -> list[str]:
+def _split_names(words: str) -> list[str]:
     """Split space-separated text into individual names.
 
     Two words, or spaced-out characters, are normally one name. Longer text is split at its widest gaps.

@@ -10,7 +10,7 @@ from councils.minutes.importing.line_roles import LineRole, MinutesLine
 from nerima_core.history.errors import DomainError
 
 DIGITS = str.maketrans("０１２３４５６７８９", "0123456789")
-ENDS = ("。", "＞", "―", "」", "）", ")", "？", "?", "！", "!", "．", "】")
+SENTENCE_ENDS = ("。", "＞", "―", "」", "）", ")", "？", "?", "！", "!", "．", "】")
 # Bullets that come with a list copied from a web page or from Word, whose symbol fonts use the private use area.
 PASTED_BULLETS = "•◦‣⁃∙·▪▫▶▸►➢➤✓･\uf06c\uf06e\uf075\uf0a7\uf0b7\uf0d8\uf0fc"
 BULLET = rf"(?:[■□●○〇◯◎◆◇・*＊{PASTED_BULLETS}]|[-－–](?=\s))"
@@ -20,7 +20,7 @@ NUMBERING = (
 )
 BULLETS = tuple(f"・○〇◯●{PASTED_BULLETS}")
 Lines = list[tuple[int, str]]  # (line number, text) for each non-blank line
-NOBODY = "要旨"  # "Summary": the speaker label for text without a speaker.
+SUMMARY_LABEL = "要旨"  # "Summary": the speaker label for text without a speaker.
 
 _KANJI = "〇一二三四五六七八九"
 _SENTENCE = re.compile(r"[ぁ-ん].*[。？?！]|(?:ます|です|ません|ない|たい|[しれっ]た|[のるすい]か)[」）)]?$")
@@ -29,7 +29,9 @@ _SHORT_PAPER = 34
 # The narrowest column of a meeting paper fits about 21 characters; a heading is shorter.
 _HEADING_OF_A_PAPER = 21
 # Text that starts a new paragraph in a meeting paper: a number, letter, bullet, group label, time or date.
-_BEGINS = re.compile(r"[1-9１-９][ 　]|[（(][0-9０-９]+[）)]|[⑴-⒇]|[ア-ン] |[・＜【※]|午[前後]|(?:平成|令和).+日（.）")
+_PARAGRAPH_START = re.compile(
+    r"[1-9１-９][ 　]|[（(][0-9０-９]+[）)]|[⑴-⒇]|[ア-ン] |[・＜【※]|午[前後]|(?:平成|令和).+日（.）"
+)
 
 
 class UnreadableFileError(DomainError):
@@ -157,11 +159,11 @@ class PaperText:
         paragraphs: list[str] = []
         goes_on = False
         for line in self.lines:
-            if goes_on and not _BEGINS.match(line):
+            if goes_on and not _PARAGRAPH_START.match(line):
                 paragraphs[-1] += line
             else:
                 paragraphs.append(line)
-            goes_on = width(line) >= (_SHORT_PAPER if line.endswith(ENDS) else _HEADING_OF_A_PAPER)
+            goes_on = width(line) >= (_SHORT_PAPER if line.endswith(SENTENCE_ENDS) else _HEADING_OF_A_PAPER)
         return "\n".join(paragraphs)
 
 
@@ -214,7 +216,7 @@ def width(text: str) -> float:
 
 def is_cut(line: str) -> bool:
     """Return whether the line looks hard-wrapped: it fills a page column and ends mid-sentence."""
-    return not line.endswith(ENDS) and _HEADING_OF_A_PAPER <= width(line) <= 55
+    return not line.endswith(SENTENCE_ENDS) and _HEADING_OF_A_PAPER <= width(line) <= 55
 
 
 def is_wrapped(lines: list[str]) -> bool:
@@ -229,7 +231,7 @@ def is_prose(text: str) -> bool:
     return bool(_SENTENCE.search(text[-200:]) or (is_cut(text) and _SENTENCE_CUT.search(text)))
 
 
-def in_figures(text: str) -> str:
+def kanji_numerals_to_digits(text: str) -> str:
     """Convert kanji numerals in ordinals, dates and times to digits: 第十二回 → 第12回, 令和五年 → 令和5年."""
 
     def figures(found: re.Match[str]) -> str:

@@ -3,7 +3,7 @@
 import re
 from typing import NamedTuple
 
-from councils.minutes.importing.datatypes import NUMBERING, fold, in_figures
+from councils.minutes.importing.datatypes import NUMBERING, fold, kanji_numerals_to_digits
 from councils.minutes.importing.line_roles import LineRole
 from nerima_core.common.values.dates import TIME
 
@@ -106,7 +106,7 @@ def heading_of(line: str) -> Heading | None:
 _COUNTED = (LineRole.ATTENDEES, LineRole.ABSENT)
 
 
-def ceremony_of(line: str) -> re.Match[str] | None:
+def match_procedural_line(line: str) -> re.Match[str] | None:
     """Match a procedural line such as an opening, closing or greeting: 「1 開会」, 「（午後3時 閉会）」,
     「会長あいさつ」.
 
@@ -123,7 +123,7 @@ def title_of(text: str) -> Title:
 
     `body` is whatever text is left over, so any input gives a result; use `is_title` to check it.
     """
-    key = _DATED.sub("", in_figures(fold(text)))
+    key = _DATED.sub("", kanji_numerals_to_digits(fold(text)))
     session, term, year = (re.search(words, key) for words in (r"第(\d{1,4})回", r"第(\d{1,4})期", _YEAR))
     name = re.sub(r"\(・?\)|[「」【】<>]", "", re.sub(rf"第\d+[期回]|{_YEAR}", "", key))
     body = _KIND.sub("", name)
@@ -133,8 +133,8 @@ def title_of(text: str) -> Title:
 
 def is_title(text: str) -> bool:
     """Return whether the text consists only of a minutes title, or of part of one."""
-    if len(text) > 200 or "。" in text or ceremony_of(text):
+    if len(text) > 200 or "。" in text or match_procedural_line(text):
         return False
     title = title_of(text)
     names_a_body = title.body.endswith(("会", "会議")) or title.kind in ("会議録", "会議要録")
-    return names_a_body and not ceremony_of(title.body) if title.body else bool(title.parts)
+    return names_a_body and not match_procedural_line(title.body) if title.body else bool(title.parts)

@@ -40,7 +40,7 @@ _EXTENTS = {"全員": Extent.UNANIMOUS, "全員一致": Extent.UNANIMOUS, "多�
 
 
 @dataclass
-class Settled:
+class ParsedDecision:
     """A decision (採決) inferred from imported minutes: its result and vote, and the agenda items that it covers."""
 
     items: list[ParsedAgendaItem]
@@ -62,7 +62,7 @@ class Findings:
     chairs: list[tuple[str, ParsedAgendaItem | None]] = field(
         default_factory=list
     )  # Each entry is (office, the item from which it presided); None means from the opening.
-    settled: list[Settled] = field(default_factory=list)
+    settled: list[ParsedDecision] = field(default_factory=list)
     subjects: dict[int, ParsedAgendaItem] = field(
         default_factory=dict
     )  # Maps an utterance's line number to the item that it is about.
@@ -72,11 +72,11 @@ class Findings:
 def findings_of(minutes: MinutesText) -> Findings:
     """Infer absences, who presided, decisions and import issues from the utterances of parsed minutes."""
     found = Findings()
-    _who_was_there(minutes, found)
-    _what_was_dealt_with(minutes, found)
+    _infer_attendance(minutes, found)
+    _infer_topics_and_chairs(minutes, found)
     if minutes.members:  # Every result needs a quorum, which cannot be shown without members.
-        _how_it_was_settled(minutes, found)
-    _what_to_look_at(minutes, found)
+        _infer_decisions(minutes, found)
+    _flag_marks_and_dates(minutes, found)
     found.doubts.sort(key=lambda doubt: doubt.line)
     return found
 
@@ -88,7 +88,7 @@ def explained_items(text: str, items: Sequence[ParsedAgendaItem]) -> list[Parsed
     return [by_paper[number] for number in numbers if number in by_paper]
 
 
-def _who_was_there(minutes: MinutesText, found: Findings) -> None:
+def _infer_attendance(minutes: MinutesText, found: Findings) -> None:
     found.absent = list(minutes.absent)
     for said in minutes.said:
         if (
@@ -110,7 +110,7 @@ def _who_was_there(minutes: MinutesText, found: Findings) -> None:
         found.late += [office for office in _LATE.findall(said.text) if office not in found.late]
 
 
-def _what_was_dealt_with(minutes: MinutesText, found: Findings) -> None:
+def _infer_topics_and_chairs(minutes: MinutesText, found: Findings) -> None:
     """Record in `found` which agenda item each utterance is about, and who presided.
 
     An explanation line cites a paper, so what follows is about that paper's item. The chair or vice-chair who last
@@ -147,7 +147,7 @@ def _office_of(said: ParsedUtterance) -> str:
     return Office.VICE_CHAIR if said.speaker[: found.start()].endswith("副") else Office.CHAIR
 
 
-def _how_it_was_settled(minutes: MinutesText, found: Findings) -> None:
+def _infer_decisions(minutes: MinutesText, found: Findings) -> None:
     by_number = {item.consultation: item for item in minutes.items if item.consultation}
     for said in minutes.said:
         for paragraph in said.paragraphs:
@@ -156,7 +156,7 @@ def _how_it_was_settled(minutes: MinutesText, found: Findings) -> None:
                 continue
             numbers = [int(number) for number in _CONSULTATION.findall(paragraph.translate(DIGITS))]
             items = [by_number[number] for number in dict.fromkeys(numbers) if number in by_number]
-            settled = _settled(said, items, paragraph, marks, found)
+            settled = _parse_decision(said, items, paragraph, marks, found)
             if settled is not None:
                 found.settled.append(settled)
     done = [id(item) for settled in found.settled for item in settled.items]
@@ -164,18 +164,18 @@ def _how_it_was_settled(minutes: MinutesText, found: Findings) -> None:
         if item.consultation and id(item) not in done:
             found.doubts.append(ImportIssue(item.line, item.title, "採決の結果を読み取れません。"))
     reports = [item for block in minutes.blocks if block.kind == BlockKind.REPORT for item in block.items]
-    found.settled += [Settled([item], Result.REPORTED, "報告") for item in reports]
+    found.settled += [ParsedDecision([item], Result.REPORTED, "報告") for item in reports]
 
 
-def _settled(
+def _parse_decision(
     said: ParsedUtterance, items: list[ParsedAgendaItem], paragraph: str, marks: list[tuple[str, str]], found: Findings
-) -> Settled | None:
+) -> ParsedDecision | None:
     if not items or any(item in earlier.items for earlier in found.settled for item in items):
         question = "採決が二度あります。最初の結果を取り込みます。" if items else "どの諮問の採決か分かりません。"
         found.doubts.append(ImportIssue(said.line, paragraph, question))
         return None
     phrase = _PHRASE.search(paragraph)
-    settled = Settled(items, Result.APPROVED, phrase[1] if phrase else "承認")
+    settled = ParsedDecision(items, Result.APPROVED, phrase[1] if phrase else "承認")
     for before, mark in marks:
         count = re.fullmatch(r"(\d+)名", mark.translate(DIGITS))
         if mark in _EXTENTS:
@@ -185,7 +185,7 @@ def _settled(
         elif count:
             settled.method, settled.in_favour = Method.HANDS, int(count[1])
         elif mark in _MARKED:
-            return Settled(items, _MARKED[mark], mark)
+            return ParsedDecision(items, _MARKED[mark], mark)
         elif mark not in _AGREED:
             found.doubts.append(ImportIssue(said.line, f"＜{mark}＞", "結果の印として読めません。"))
             return None
@@ -196,7 +196,7 @@ def _settled(
     return settled
 
 
-def _what_to_look_at(minutes: MinutesText, found: Findings) -> None:
+def _flag_marks_and_dates(minutes: MinutesText, found: Findings) -> None:
     """Add import notes for unresolved marks in the utterances, and for dates that are invalid or after the meeting.
 
     A misspoken date is kept; the note quotes the meeting paper's date if that is one year earlier.

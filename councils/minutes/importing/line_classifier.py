@@ -19,12 +19,12 @@ from councils.minutes.importing.datatypes import (
     fold,
     is_prose,
 )
-from councils.minutes.importing.headings import Heading, ceremony_of, heading_of, is_title, title_of
+from councils.minutes.importing.headings import Heading, heading_of, is_title, match_procedural_line, title_of
 from councils.minutes.importing.line_roles import PEOPLE, SPEECH, LineRole, MinutesLine
 from councils.minutes.importing.source import MinutesSource
 from councils.minutes.importing.speakers import Speakers
 from councils.minutes.importing.speech import SpeechReader
-from nerima_core.common.plausibility.outliers import is_page_mark, running_key
+from nerima_core.common.plausibility.outliers import is_page_mark, running_header_key
 
 _TOP = 20  # The number of leading lines searched for the title.
 _MINUTES = re.compile(r"(?:会議|議事)(?:要?録|要旨|概要)\s*(?:[（(【][^（(【]*[)）】])?$")
@@ -42,7 +42,9 @@ _FITS = {
 }
 
 
-def propose(source: MinutesSource, chosen: Mapping[int, LineRole], doubts: list[ImportIssue]) -> list[MinutesLine]:
+def classify_lines(
+    source: MinutesSource, chosen: Mapping[int, LineRole], doubts: list[ImportIssue]
+) -> list[MinutesLine]:
     """Classify each line of the minutes by role, and return the lines.
 
     `chosen` gives the roles set by the user. An issue is added to `doubts` for each omitted line or guessed role.
@@ -57,7 +59,9 @@ def propose(source: MinutesSource, chosen: Mapping[int, LineRole], doubts: list[
     for line in kept:
         if line.is_chosen:
             line.value = _chosen_value(line)
-    _Outline(_without_page_marks(_without_title(_first_meeting(kept, doubts), doubts), lines, doubts), doubts).read()
+    _LineClassifier(
+        _without_page_marks(_without_title(_first_meeting(kept, doubts), doubts), lines, doubts), doubts
+    ).read()
     return lines
 
 
@@ -168,7 +172,9 @@ def _without_page_marks(
     named = {at for at, text in short.items() if _MINUTES.search(text) and not heading_of(text)}
     pages = {at for at, text in short.items() if is_page_mark(text) or (text.isdecimal() and {at - 1, at + 1} & named)}
     beside = {at + step for at in pages for step in (-2, -1, 1, 2)}
-    keys = {at: running_key(text) for at, text in short.items() if at in named or (pages and not _TURN.search(text))}
+    keys = {
+        at: running_header_key(text) for at, text in short.items() if at in named or (pages and not _TURN.search(text))
+    }
     everywhere, at_pages = Counter(keys.values()), Counter(key for at, key in keys.items() if at in beside)
     kept = []
     for at, line in enumerate(lines):
@@ -187,7 +193,7 @@ def _without_page_marks(
     return kept
 
 
-class _Outline:
+class _LineClassifier:
     """A state machine that assigns a role to each line of imported minutes, in order.
 
     `section` is the role currently expected; UTTERANCE covers the whole record of speech.
@@ -334,7 +340,9 @@ class _Outline:
         if turn.text:
             return is_prose(turn.text)
         after = self.speakers.turn_of(following)
-        is_presenter = self.section == LineRole.ITEM and turn.standing != "known" and agenda.is_tail(text)
+        is_presenter = (
+            self.section == LineRole.ITEM and turn.standing != "known" and agenda.is_presenter_or_papers(text)
+        )
         return is_answered and not is_presenter and not (after and after.standing != "other")
 
     def _is_detail(self, at: int) -> bool:
@@ -359,13 +367,19 @@ class _Outline:
         item = self._numbered_above(at)
         last = above.value if above.role == LineRole.ITEM else ""
         if item is None or agenda.block_of(item.value):
-            is_set_in = self.lines[at].indent > above.indent or agenda.is_set_off(text)
+            is_set_in = self.lines[at].indent > above.indent or agenda.is_styled_as_subtitle(text)
             item = above if last and is_set_in else None
         if item is None or not agenda.may_be_subtitle(text, item.value) or self._is_turn(text) or self._speaks(at):
             return None
-        if (last and agenda.continues(last, text)) or ceremony_of(text) or agenda.item_named(text, self._items(at)):
+        if (
+            (last and agenda.continues(last, text))
+            or match_procedural_line(text)
+            or agenda.item_named(text, self._items(at))
+        ):
             return None
-        return item if agenda.is_set_off(text) or agenda.fits_list(text, last, is_next_heading=False) else None
+        return (
+            item if agenda.is_styled_as_subtitle(text) or agenda.fits_list(text, last, is_next_heading=False) else None
+        )
 
     def _read_subtitle(self, at: int, item: MinutesLine) -> None:
         """Classify line `at` as a subtitle of `item` or as a new agenda item, and add a question either way.
@@ -381,7 +395,7 @@ class _Outline:
         is_alone = not any(
             other.indent == line.indent and agenda.may_be_subtitle(other.text, item.value) for other in beside
         )
-        if agenda.is_set_off(line.text) or (is_alone and (is_between or line.indent > item.indent)):
+        if agenda.is_styled_as_subtitle(line.text) or (is_alone and (is_between or line.indent > item.indent)):
             self.doubts.append(ImportIssue(line.number, line.text, agenda.SUBTITLE, Severity.OPEN, (LineRole.ITEM,)))
             return
         self._take(line, LineRole.ITEM)
@@ -397,7 +411,7 @@ class _Outline:
         last = above.value if at and above.role not in (LineRole.HEADING, LineRole.LEFT_OUT) else ""
         marker = agenda.marker_of(text)
         is_next_heading = bool(marker and self.outline and marker.follows(self.outline))
-        if section is None or (ceremony_of(text) and not (section == LineRole.DATE and times.has_time(text))):
+        if section is None or (match_procedural_line(text) and not (section == LineRole.DATE and times.has_time(text))):
             return False
         if section == LineRole.ITEM:
             fits = self._fits_agenda(line, last, is_next_heading=is_next_heading)
@@ -441,14 +455,14 @@ class _Outline:
 
     def _is_turn(self, text: str) -> bool:
         turn = self.speakers.turn_of(text)
-        return turn is not None and turn.standing == "known" and not agenda.is_tail(text)
+        return turn is not None and turn.standing == "known" and not agenda.is_presenter_or_papers(text)
 
     def _recognizes(self, at: int, line: MinutesLine) -> bool:
         """Try to assign the line a role from its text alone, without a heading, and return whether that succeeded."""
         text, unnamed = line.text, set(LineRole) - self.seen - self.named.keys()
         if self.speech:
             return False
-        if ceremony_of(text):
+        if match_procedural_line(text):
             line.role = LineRole.HEADING
             self.section = LineRole.ITEM if self.section == LineRole.ITEM else None
             self.doubts.append(ImportIssue(line.number, text, agenda.HEADING))

@@ -69,7 +69,7 @@ def read_papers(lines: Lines, items: list[ParsedAgendaItem], doubts: list[Import
     papers = []
     for (first, at), end in zip(starts, ends[1:], strict=True):
         begins, item = titles[at]
-        _number(item, items, keys[first:end], lines[at][0], doubts)
+        _assign_paper_number(item, items, keys[first:end], lines[at][0], doubts)
         head, body = (
             [line for _, line in part if not _is_stamp_of(fold(line), item)]
             for part in (lines[first:at], lines[begins:end])
@@ -83,7 +83,7 @@ def read_papers(lines: Lines, items: list[ParsedAgendaItem], doubts: list[Import
     return papers
 
 
-def _number(
+def _assign_paper_number(
     item: ParsedAgendaItem, items: list[ParsedAgendaItem], keys: list[str], line: int, doubts: list[ImportIssue]
 ) -> None:
     """Assign a paper number (資料番号) to an agenda item that has none: the number on its paper, or the

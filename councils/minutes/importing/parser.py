@@ -11,7 +11,7 @@ from councils.minutes.importing.agenda import read_agenda
 from councils.minutes.importing.attendees import read_attendees
 from councils.minutes.importing.datatypes import ImportIssue, MinutesText, Severity, fold
 from councils.minutes.importing.headings import heading_of, title_of
-from councils.minutes.importing.line_classifier import propose
+from councils.minutes.importing.line_classifier import classify_lines
 from councils.minutes.importing.line_roles import PEOPLE, Answers, LineRole, MinutesLine, Value
 from councils.minutes.importing.papers import read_papers
 from councils.minutes.importing.source import MinutesSource
@@ -34,7 +34,7 @@ def read_minutes(source: MinutesSource, answers: Answers | None = None) -> Minut
     answers = answers or Answers()
     doubts = list(source.doubts)
     corrected = [(number, answers.texts.get(number, text)) for number, text in source.lines]
-    lines = propose(source._replace(lines=corrected), answers.roles, doubts)
+    lines = classify_lines(source._replace(lines=corrected), answers.roles, doubts)
     parts: dict[LineRole, list[MinutesLine]] = defaultdict(list)
     for line in lines:
         parts[line.role].append(line)
@@ -82,7 +82,7 @@ def read_minutes(source: MinutesSource, answers: Answers | None = None) -> Minut
         lines=lines,
         typed=set(typed),
     )
-    text.doubts = with_columns([*doubts, *_lacking(text)], lines)
+    text.doubts = with_columns([*doubts, *_missing_value_issues(text)], lines)
     return text
 
 
@@ -95,7 +95,9 @@ def _check(line: MinutesLine, doubts: list[ImportIssue], *, is_corrected: bool) 
     if kind is ValueKind.ITEMS and (usual := normalised(line.value, kind)) != line.value:
         doubts.append(ImportIssue(line.number, line.text, "注の記号を除きました。"))
         line.value = usual
-    if not is_corrected and (words := kinds.doubt(line.text, kind if line.role in PEOPLE else ValueKind.TEXT)):
+    if not is_corrected and (
+        words := kinds.implausibility_warning(line.text, kind if line.role in PEOPLE else ValueKind.TEXT)
+    ):
         doubts.append(ImportIssue(line.number, line.text, f"{words}行の文字を確認してください。", Severity.RISKY))
 
 
@@ -158,7 +160,7 @@ def _closed_ground(openness: list[MinutesLine], observers: list[MinutesLine], do
     return ""
 
 
-def _lacking(text: MinutesText) -> list[ImportIssue]:
+def _missing_value_issues(text: MinutesText) -> list[ImportIssue]:
     nobody = "出席した委員を読み取れません。行を指定するか、入力してください。このままでは、出欠と結果を記録しません。"
     asked = [
         (Value.TITLE.label, text.title, "標題がありません。行を指定するか、入力してください。", Severity.MISSING),

@@ -23,7 +23,7 @@ from councils.minutes.importing.inferences import Findings, findings_of
 from councils.minutes.importing.line_roles import Answers, Value
 from councils.minutes.importing.parser import read_minutes, with_columns
 from councils.minutes.importing.source import read_source
-from councils.minutes.importing.subheadings import subheadings
+from councils.minutes.importing.subheadings import suspicious_name_issues
 from councils.models import Appointment, Body, Consultation, Meeting, MeetingStatus, Restart, Term
 from nerima_core.common.wareki import format_date
 from nerima_core.files.kinds import MEGABYTE
@@ -118,8 +118,8 @@ def plan_of(content: bytes, answers: Answers | None = None) -> Plan:
         _find_members(plan, body, text.held_on)
         texts = {line.number: line.value for line in text.lines}
         for names in (text.members, plan.findings.absent):
-            plan.matched += subheadings(names, plan.unknown, texts)
-        plan.refusals += _standing_against(plan, body, text.held_on)
+            plan.matched += suspicious_name_issues(names, plan.unknown, texts)
+        plan.refusals += _duplicate_errors(plan, body, text.held_on)
     except (NoBodyRule, AmbiguousTermError) as refusal:
         plan.refusals.append(str(refusal))
     return plan
@@ -260,7 +260,7 @@ def _papers(items: Iterable[ParsedAgendaItem], proposals: dict[int, Proposal]) -
     return found
 
 
-def _standing_against(plan: Plan, body: Body, day: date) -> list[str]:
+def _duplicate_errors(plan: Plan, body: Body, day: date) -> list[str]:
     text = plan.text
     found = []
     meetings = Meeting.objects.filter(body=body, series=plan.series, number=text.session or 0)

@@ -11,7 +11,7 @@ from councils.minutes.importing.preview import Plan
 
 PER_PAGE = 100
 # The display style and label for each import status of a line.
-FATES = {"in": "取込み", "head": "見出し", "out": "除外", "open": "未処理"}
+LINE_STATUSES = {"in": "取込み", "head": "見出し", "out": "除外", "open": "未処理"}
 
 
 @dataclass
@@ -39,7 +39,7 @@ class ReviewLine:
 
 
 @dataclass
-class Alike:
+class IssueGroup:
     """A group of import issues with the same question, which are answered together."""
 
     doubts: list[ImportIssue]
@@ -60,11 +60,11 @@ class Alike:
         return next((value.value for value in Value if value.label == self.first.column), "")
 
 
-def alike(doubts: list[ImportIssue]) -> list[Alike]:
+def group_by_question(doubts: list[ImportIssue]) -> list[IssueGroup]:
     """Group the import issues by question, in order of first occurrence."""
-    groups: dict[str, Alike] = {}
+    groups: dict[str, IssueGroup] = {}
     for doubt in doubts:
-        groups.setdefault(doubt.question, Alike([])).doubts.append(doubt)
+        groups.setdefault(doubt.question, IssueGroup([])).doubts.append(doubt)
     return list(groups.values())
 
 
@@ -86,7 +86,7 @@ def values_of(plan: Plan) -> dict[str, str]:
     }
 
 
-class Sheet:
+class ReviewPage:
     """One page of lines on the import review screen: the page with line `number`, or with the next existing line.
 
     `sent` is the data of a rejected form submission.
@@ -103,7 +103,7 @@ class Sheet:
             ReviewLine(line, fate, corrected.get(line.number, ""), sent.get(f"role-{line.number}", line.role))
             for line, fate in zip(lines[start : start + PER_PAGE], fates[start:], strict=False)
         ]
-        self.legend = [(fate, name, counts[fate]) for fate, name in FATES.items()]
+        self.legend = [(fate, name, counts[fate]) for fate, name in LINE_STATUSES.items()]
         self.previous = lines[start - PER_PAGE].number if start else 0
         self.next = lines[start + PER_PAGE].number if start + PER_PAGE < len(lines) else 0
         self.words = f"{self.rows[0].line.number}〜{self.rows[-1].line.number}行目（全{lines[-1].number}行）"

@@ -81,7 +81,7 @@ class Speakers:
         found = _JOINED.fullmatch(line)
         return Turn(found[1], found[2], "joined", "official") if found and not PARTICLE.match(found[2]) else None
 
-    def turn_behind(self, line: str) -> Turn | None:
+    def trailing_speaker_turn(self, line: str) -> Turn | None:
         """Parse a line whose speaker label is at the end and not the start, or return None.
 
         Example: 「・…できないか。（山田委員）」.
@@ -98,7 +98,7 @@ class Speakers:
 
         Any label is accepted; it is "" if none is found.
         """
-        if turn := self.turn_behind(line) or self.turn_of(line):
+        if turn := self.trailing_speaker_turn(line) or self.turn_of(line):
             return turn.label, turn.text
         found = _ANY_LABEL.fullmatch(line)
         return (found[1], found[2]) if found else ("", line)

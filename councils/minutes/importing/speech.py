@@ -8,7 +8,7 @@ from collections import Counter
 
 from councils.minutes.importing import agenda
 from councils.minutes.importing.datatypes import (
-    ENDS,
+    SENTENCE_ENDS,
     ImportIssue,
     ParsedAgendaItem,
     Severity,
@@ -17,7 +17,7 @@ from councils.minutes.importing.datatypes import (
     is_wrapped,
     width,
 )
-from councils.minutes.importing.headings import ceremony_of, heading_of, is_title
+from councils.minutes.importing.headings import heading_of, is_title, match_procedural_line
 from councils.minutes.importing.line_roles import SPEECH, LineRole, MinutesLine
 from councils.minutes.importing.papers import first_paper_line
 from councils.minutes.importing.speakers import PARTICLE, Speakers, Turn
@@ -107,7 +107,7 @@ class SpeechReader:
     def read(self, at: int) -> None:
         """Assign a role to the line at index `at`."""
         line = self.lines[at]
-        if signed := self._signed(at):
+        if signed := self._trailing_speaker(at):
             named = MEMBER_NAMED if self.speakers.names_a_member(signed.label) else ""
             self._ask(
                 line, f"行末の（{signed.label}）を、この行だけの発言者として読みました。{named}", LineRole.UTTERANCE
@@ -125,8 +125,8 @@ class SpeechReader:
         )
         self.follow(at)
 
-    def _signed(self, at: int) -> Turn | None:
-        turn = None if self.is_transcript else self.speakers.turn_behind(self.lines[at].value)
+    def _trailing_speaker(self, at: int) -> Turn | None:
+        turn = None if self.is_transcript else self.speakers.trailing_speaker_turn(self.lines[at].value)
         return None if turn is None or agenda.is_heading_of_item(agenda.without_marker(turn.text)) else turn
 
     def follow(self, at: int) -> None:
@@ -144,7 +144,11 @@ class SpeechReader:
             self.markers |= {marker.style: marker} if marker else {}
             if line.role == LineRole.ITEM and (item := self._listed(line.value)):
                 self.waiting = [one for one in self.waiting if one is not item]
-            elif line.role == LineRole.ITEM and not agenda.block_of(line.value) and not agenda.is_tail(line.value):
+            elif (
+                line.role == LineRole.ITEM
+                and not agenda.block_of(line.value)
+                and not agenda.is_presenter_or_papers(line.value)
+            ):
                 self.items.append(agenda.read_item(line.number, agenda.without_marker(line.value)))
                 self.items[-1].place = marker.number if marker else 0
 
@@ -214,16 +218,16 @@ class SpeechReader:
     ) -> LineRole | None:
         text, above = line.value, self.lines[at - 1]
         follows, is_named = self._follows(line), agenda.is_heading_of_item(text)
-        if marker and self.point and marker.follows(self.point) and not agenda.names_itself(text):
+        if marker and self.point and marker.follows(self.point) and not agenda.has_item_label(text):
             return None
-        if not (agenda.names_itself(text) or (is_named and (follows or stands_apart))):
+        if not (agenda.has_item_label(text) or (is_named and (follows or stands_apart))):
             is_outer = bool(marker and (marker.style in self.markers or not self.items))
             if not (follows and stands_apart and is_outer) or (is_cut(text) and not self._is_boundary(at + 1)):
                 return None
         is_like_the_others = not marker and not any(
             one.role == LineRole.ITEM and agenda.marker_of(one.value) for one in self.lines[:at]
         )
-        is_sure = follows or above.role == LineRole.HEADING or agenda.names_itself(text) or not self.items
+        is_sure = follows or above.role == LineRole.HEADING or agenda.has_item_label(text) or not self.items
         may_be_listed = any(not marker or item.place == marker.number for item in self.waiting)
         if may_be_listed or not (is_sure or is_like_the_others):
             self._ask(line, "次第にない議題として読みました。", LineRole.HEADING, LineRole.UTTERANCE)
@@ -273,7 +277,11 @@ class SpeechReader:
             _NARRATION.fullmatch(text) or ((heading := heading_of(text)) and heading.role == LineRole.UTTERANCE)
         )
         if (self.current == LineRole.SPEAKER and not is_narrated) or (self.is_transcript and self.speaker):
-            weight = Severity.RISKY if self.current is None else self._doubt_of(at, text, turn, is_first=is_first)
+            weight = (
+                Severity.RISKY
+                if self.current is None
+                else self._continuation_severity(at, text, turn, is_first=is_first)
+            )
             if weight is not None:
                 question = f"（{self.speaker}）の発言の続きとして読みました。"
                 self.doubts.append(
@@ -289,14 +297,14 @@ class SpeechReader:
             self._ask(line, "議題の見出しではなく、要旨として読みました。", LineRole.ITEM)
         return LineRole.SUMMARY
 
-    def _doubt_of(self, at: int, text: str, turn: Turn | None, *, is_first: bool) -> Severity | None:
+    def _continuation_severity(self, at: int, text: str, turn: Turn | None, *, is_first: bool) -> Severity | None:
         if not self.mid_sentence and _DIRECTION.fullmatch(text):
             return Severity.NOTE if self._is_boundary(at + 1) else Severity.RISKY
         if turn and (turn.standing != "other" or turn.style in _MARKED or (turn.text and not self.wrapped)):
             return Severity.RISKY
         if self.mid_sentence or is_first:
             return Severity.RISKY if text.isdigit() else None
-        is_open = not text.endswith((*ENDS, "、")) and not is_prose(text) and not text.startswith("・")
+        is_open = not text.endswith((*SENTENCE_ENDS, "、")) and not is_prose(text) and not text.startswith("・")
         is_heading = is_open and (self._is_boundary(at + 1) or width(text) <= _LABEL_WIDTH)
         is_item = agenda.is_heading_of_item(text) and not is_cut(text)
         return Severity.RISKY if is_heading or is_item or _FOREIGN.match(text) or is_title(text) else None
@@ -315,4 +323,6 @@ def _is_heading(text: str) -> bool:
     """
     heading = heading_of(text)
     is_bare = heading is not None and (not heading.rest or heading.words.startswith("発言者"))
-    return bool(ceremony_of(text) or (heading and is_bare and heading.role in (LineRole.ITEM, LineRole.UTTERANCE)))
+    return bool(
+        match_procedural_line(text) or (heading and is_bare and heading.role in (LineRole.ITEM, LineRole.UTTERANCE))
+    )

@@ -24,7 +24,9 @@ _NOT_ONLY_A_NAME = re.compile(
 _MARK = re.compile(r"[（(]?(?:\d{1,2}|[ア-ン])[）).．\s]|[⑴-⒇①-⑳Ⅰ-Ⅻ]")
 
 
-def subheadings(names: Sequence[Name], unknown: Sequence[Name], texts: Mapping[int, str]) -> Iterator[ImportIssue]:
+def suspicious_name_issues(
+    names: Sequence[Name], unknown: Sequence[Name], texts: Mapping[int, str]
+) -> Iterator[ImportIssue]:
     """Yield a question for each name in `names` that is not on the roster and does not look like a name.
 
     `texts` maps line numbers to their text. A name entered by the user has no line, and is accepted as it is.
@@ -35,7 +37,7 @@ def subheadings(names: Sequence[Name], unknown: Sequence[Name], texts: Mapping[i
             continue
         is_alone = lines.count(name.line) == 1
         below = next((texts[line] for line in lines if line > name.line), "")
-        if _is_no_name(name) or (is_alone and _heads(texts[name.line], below)):
+        if _is_no_name(name) or (is_alone and _is_subheading_above(texts[name.line], below)):
             question = f"「{name}」は、名簿になく、見出しか番号のようです。委員の氏名であれば、このまま取り込みます。"
             others = (LineRole.HEADING,) if is_alone else ()  # A line with other names on it cannot be a heading.
             yield ImportIssue(name.line, str(name), question, Severity.RISKY, others, Value.ATTENDEES.label)
@@ -60,7 +62,7 @@ def _is_no_name(name: Name) -> bool:
     return bool(_WAYS.search(fold(words)) or _MARK.match(words))
 
 
-def _heads(text: str, below: str) -> bool:
+def _is_subheading_above(text: str, below: str) -> bool:
     """Return whether `text` is a numbered sub-heading above the unnumbered names in `below`.
 
     In a numbered list of names, every line would have a number.

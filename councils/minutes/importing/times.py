@@ -4,7 +4,7 @@ import re
 import unicodedata
 from datetime import date, time
 
-from councils.minutes.importing.datatypes import ImportIssue, Severity, in_figures
+from councils.minutes.importing.datatypes import ImportIssue, Severity, kanji_numerals_to_digits
 from councils.minutes.importing.line_roles import LineRole
 from nerima_core.common import wareki
 from nerima_core.common.values.dates import TIME, date_of
@@ -20,7 +20,7 @@ _EXAMPLE = "「令和5年7月18日 午前10時から正午まで」のように�
 
 
 def _plain(words: str) -> str:
-    return in_figures(unicodedata.normalize("NFKC", words[:300]))
+    return kanji_numerals_to_digits(unicodedata.normalize("NFKC", words[:300]))
 
 
 def begins_with_day(words: str) -> bool:

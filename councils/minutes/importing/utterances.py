@@ -4,8 +4,8 @@ import re
 from collections.abc import Mapping
 
 from councils.minutes.importing.datatypes import (
-    ENDS,
-    NOBODY,
+    SENTENCE_ENDS,
+    SUMMARY_LABEL,
     ImportIssue,
     ParsedAgendaItem,
     ParsedUtterance,
@@ -13,7 +13,7 @@ from councils.minutes.importing.datatypes import (
     is_wrapped,
     width,
 )
-from councils.minutes.importing.headings import ceremony_of
+from councils.minutes.importing.headings import match_procedural_line
 from councils.minutes.importing.line_roles import SPEECH, LineRole, MinutesLine
 from councils.minutes.importing.speakers import Speakers
 
@@ -57,7 +57,7 @@ def _ends_item(line: MinutesLine, said: list[ParsedUtterance], titles: Mapping[i
     The closing does, and so does a heading between a one-item agenda and the first utterance.
     """
     if said:
-        return bool((found := ceremony_of(line.text)) and found["end"])
+        return bool((found := match_procedural_line(line.text)) and found["end"])
     before = [item for number, item in titles.items() if item and number < line.number]
     return len(before) == 1 and all(item in (None, before[0]) for item in titles.values())
 
@@ -70,28 +70,30 @@ def _add(
     speakers: Speakers,
     doubts: list[ImportIssue],
 ) -> None:
-    first, *others = [line.value] if line.is_chosen else _parted(line, speakers, doubts)
+    first, *others = [line.value] if line.is_chosen else _split_inline_speakers(line, speakers, doubts)
     turns = [speakers.split(text) for text in others]
     if line.role == LineRole.SPEAKER:
         turns.insert(0, speakers.split(first))
-    elif said and (line.role == LineRole.UTTERANCE or (previous == LineRole.SUMMARY and said[-1].speaker == NOBODY)):
+    elif said and (
+        line.role == LineRole.UTTERANCE or (previous == LineRole.SUMMARY and said[-1].speaker == SUMMARY_LABEL)
+    ):
         if said[-1].under is not under:
             said.append(ParsedUtterance(line.number, said[-1].speaker, [], under))
         said[-1].paragraphs.append(first)
         said[-1].last_line = line.number
     else:
-        turns.insert(0, (NOBODY, first))
+        turns.insert(0, (SUMMARY_LABEL, first))
     for label, text in turns:
         if not label:
             question = "発言者を読み取れません。行の先頭に「（会長）」のように入力してください。"
             doubts.append(
                 ImportIssue(line.number, line.text, question, Severity.MISSING, (LineRole.UTTERANCE, LineRole.SUMMARY))
             )
-        said.append(ParsedUtterance(line.number, label or NOBODY, [text] if text else [], under, line.number))
+        said.append(ParsedUtterance(line.number, label or SUMMARY_LABEL, [text] if text else [], under, line.number))
     line.stored = "".join(f"（{label}）" for label, _ in turns)
 
 
-def _parted(line: MinutesLine, speakers: Speakers, doubts: list[ImportIssue]) -> list[str]:
+def _split_inline_speakers(line: MinutesLine, speakers: Speakers, doubts: list[ImportIssue]) -> list[str]:
     """Split a line wherever a new speaker starts mid-line after a lost line break: 「…です。（委員） 質問です。」."""
     parts, start = [], 0
     for gap in _INLINE.finditer(line.value):
@@ -132,6 +134,6 @@ def _joined(lines: list[str], *, first_indent: float) -> list[str]:
             paragraphs[-1] += line
         else:
             paragraphs.append(line)
-        goes_on = not line.endswith("―――") and (width(line) + indent >= _SHORT or not line.endswith(ENDS))
+        goes_on = not line.endswith("―――") and (width(line) + indent >= _SHORT or not line.endswith(SENTENCE_ENDS))
         indent = 0
     return paragraphs

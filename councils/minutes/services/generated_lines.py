@@ -1,8 +1,8 @@
 """Saves the header fields and lines that minutes generate from the meeting's record."""
 
-from councils.minutes.changes import following_headings
+from councils.minutes.changes import live_headings
 from councils.minutes.legacy_lines import invented_lines
-from councils.minutes.ordering import arranged, words_of
+from councils.minutes.ordering import ordered_utterances, printed_content
 from councils.models import Minutes
 from nerima_core.history.bulk import save_all_as
 from nerima_core.history.write_context import Actor
@@ -12,7 +12,7 @@ _ACTION = "refresh_minutes"
 
 def redraft_headings(minutes: Minutes, actor: Actor) -> None:
     """Save the draft minutes' header fields as currently derived from the meeting. The caller must lock the minutes."""
-    if headings := following_headings(minutes):
+    if headings := live_headings(minutes):
         minutes.store_as(actor, action=_ACTION, lock=minutes.lock + 1, **headings)
 
 
@@ -25,9 +25,9 @@ def redraft_lines(minutes: Minutes, actor: Actor) -> None:
         return
     stored = {(row.item_id, row.kind): row for row in minutes.utterances.filter(is_removed=False).exclude(kind="")}
     moved = []
-    for position, line in enumerate(arranged(minutes)):
+    for position, line in enumerate(ordered_utterances(minutes)):
         row = stored.pop((line.item_id, line.kind), line)
-        if row.pk is None or words_of(row) != words_of(line):
+        if row.pk is None or printed_content(row) != printed_content(line):
             row.store_as(
                 actor, action=_ACTION, minutes=minutes, position=position, speaker=line.speaker, text=line.text
             )

@@ -16,7 +16,7 @@ from councils.members.services.members import appoint
 from councils.minutes.importing import Plan, plan_of
 from councils.minutes.importing.datatypes import Name, ParsedAgendaItem, Severity, fold
 from councils.minutes.importing.line_roles import Answers
-from councils.minutes.importing.review import alike
+from councils.minutes.importing.review import group_by_question
 from councils.models import (
     AgendaItem,
     Answer,
@@ -92,7 +92,7 @@ def refusals_of(plan: Plan, *, actor: Actor, add_members: bool = False, strict: 
 
 def _unanswered(plan: Plan, *, strict: bool) -> list[str]:
     found = []
-    for group in alike(plan.questions(Severity.OPEN if strict else Severity.RISKY)):
+    for group in group_by_question(plan.questions(Severity.OPEN if strict else Severity.RISKY)):
         first, *more = group.doubts
         place = f"{first.line}行目" if first.line else first.column
         found.append(f"{place}{f'ほか{len(more)}件' if more else ''}：{first.question}")

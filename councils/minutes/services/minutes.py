@@ -17,7 +17,7 @@ from councils.minutes.drafting import headings_of
 from councils.minutes.likely_names import other_names_in
 from councils.minutes.marks import unresolved
 from councils.minutes.member_names import member_names_in
-from councils.minutes.pdf_storage import keep_pdf
+from councils.minutes.pdf_storage import store_minutes_pdf
 from councils.minutes.services.generated_lines import redraft_headings, redraft_lines, replace_invented_lines
 from councils.minutes.sheets import CODE
 from councils.models import (
@@ -31,7 +31,7 @@ from councils.models import (
 from councils.models.minutes import HEADINGS
 from nerima_core.common.publication import PENDING, is_carried_out
 from nerima_core.dispatches.services import approvals, issuance
-from nerima_core.dispatches.services.issuance import NO_PARTICULARS, IssueDetails
+from nerima_core.dispatches.services.issuance import NO_ISSUE_DETAILS, IssueDetails
 from nerima_core.files import issued_pdfs
 from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.fact_snapshots import require_unchanged, summary
@@ -122,13 +122,13 @@ def settle_minutes(
     redraft_lines(minutes, actor)
     minutes.settled_on = timezone.localdate()
     minutes.store_as(actor, action="settle_minutes", reason=reason, status=MinutesStatus.SETTLED)
-    keep_pdf(minutes, actor)
+    store_minutes_pdf(minutes, actor)
     notifications.answer_review(minutes, "確定しました。", actor)
     return minutes
 
 
 @transaction.atomic
-def publish_minutes(minutes: Minutes, *, actor: Actor, particulars: IssueDetails = NO_PARTICULARS) -> Minutes:
+def publish_minutes(minutes: Minutes, *, actor: Actor, particulars: IssueDetails = NO_ISSUE_DETAILS) -> Minutes:
     """確定 → 公開: from now on everybody can read it. Raises DomainError, NotApproved.
 
     Minutes that were taken down and changed are marked with the day of the correction, without a note.
@@ -140,7 +140,7 @@ def publish_minutes(minutes: Minutes, *, actor: Actor, particulars: IssueDetails
 
 
 def publish(
-    minutes: Minutes, note: str, action: str, actor: Actor, particulars: IssueDetails = NO_PARTICULARS
+    minutes: Minutes, note: str, action: str, actor: Actor, particulars: IssueDetails = NO_ISSUE_DETAILS
 ) -> Minutes:
     """For a service that has locked them. Minutes that were public before keep their first day."""
     if refusal := publication_refusal(minutes.meeting):
@@ -150,7 +150,7 @@ def publish(
     with issuance.issue(PAPER_KIND, minutes, on=today, actor=actor, **given):
         minutes.published_on = today
         if correction := editions.pending_correction(minutes):
-            minutes.published_on = editions.day_of(correction, "published_on")
+            minutes.published_on = editions.date_before_correction(correction, "published_on")
             if editions.changes(correction):
                 correction.status, correction.corrected_on, correction.note = CorrectionStatus.PUBLISHED, today, note
             else:
@@ -159,7 +159,7 @@ def publish(
         words = (
             "の会議要録が公開されました。" if not is_carried_out() else f"の会議要録の公開が登録されました。{PENDING}"
         )
-        notifications.tell_departments(minutes.meeting, words, actor, page="meeting_minutes")
+        notifications.notify_departments(minutes.meeting, words, actor, page="meeting_minutes")
         return minutes.store_as(actor, action=action, status=MinutesStatus.PUBLISHED, names_closed_items=False)
 
 
@@ -191,7 +191,7 @@ def take_down(minutes: Minutes, reason: str, action: str, actor: Actor) -> Minut
     minutes.settled_on = minutes.published_on = None
     minutes.return_reason = reason
     notifications.answer_review(minutes, "公開停止となり、差し戻されました。", actor)
-    notifications.tell_departments(minutes.meeting, "の会議要録は、公開停止となりました。", actor)
+    notifications.notify_departments(minutes.meeting, "の会議要録は、公開停止となりました。", actor)
     return minutes.store_as(actor, action=action, reason=reason, status=MinutesStatus.DRAFT)
 
 

@@ -11,7 +11,7 @@ from councils.minutes.services.minutes import PAPER_KIND, begin_correction, publ
 from councils.minutes.sheets import CODE
 from councils.models import CorrectionStatus, Minutes, MinutesCorrection, MinutesStatus
 from nerima_core.dispatches.services import approvals
-from nerima_core.dispatches.services.issuance import NO_PARTICULARS, IssueDetails
+from nerima_core.dispatches.services.issuance import NO_ISSUE_DETAILS, IssueDetails
 from nerima_core.files import issued_pdfs
 from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import Actor
@@ -31,7 +31,7 @@ def correct_minutes(minutes: Minutes, *, reason: str, actor: Actor) -> Minutes:
 
 @transaction.atomic
 def republish_minutes(
-    minutes: Minutes, *, note: str, actor: Actor, particulars: IssueDetails = NO_PARTICULARS
+    minutes: Minutes, *, note: str, actor: Actor, particulars: IssueDetails = NO_ISSUE_DETAILS
 ) -> Minutes:
     """Publish the finalized correction in place of the earlier minutes, with today's date and the public `note`."""
     minutes = locked_minutes(minutes, actor, "republish_minutes")
@@ -61,7 +61,10 @@ def abandon_minutes_correction(minutes: Minutes, *, reason: str, actor: Actor) -
     notifications.cancel_review(minutes, actor)
     approvals.void(PAPER_KIND, minutes, actor=actor, action="edit_minutes")
     vars(minutes).update(before["headings"], return_reason=before["return_reason"], lock=minutes.lock + 1)
-    minutes.status, minutes.settled_on = MinutesStatus.PUBLISHED, editions.day_of(correction, "settled_on")
+    minutes.status, minutes.settled_on = (
+        MinutesStatus.PUBLISHED,
+        editions.date_before_correction(correction, "settled_on"),
+    )
     minutes.store_as(actor, action=action, reason=reason)
     issued_pdfs.keep_again(CODE, minutes, before["paper"], actor=actor)
     return minutes

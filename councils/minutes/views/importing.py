@@ -15,7 +15,7 @@ from councils.minutes.forms.minutes_review import ReviewForm
 from councils.minutes.importing import Plan, plan_of
 from councils.minutes.importing.datatypes import Severity
 from councils.minutes.importing.line_roles import Answers
-from councils.minutes.importing.review import Sheet, alike
+from councils.minutes.importing.review import ReviewPage, group_by_question
 from councils.minutes.services import importing as services
 from nerima_core.common.text import parse_pk
 from nerima_core.common.views import htmx_redirect
@@ -117,10 +117,10 @@ class ConfirmMinutesImportView(ServiceFormView):
         plan = self.plan
         return {
             "plan": plan,
-            "sheet": Sheet(plan, self._shown_from(), form.data),
+            "sheet": ReviewPage(plan, self._shown_from(), form.data),
             "focus": self._asked_line("line"),
-            "questions": alike(plan.questions()),
-            "notes": alike([doubt for doubt in plan.doubts if doubt.weight == Severity.NOTE]),
+            "questions": group_by_question(plan.questions()),
+            "notes": group_by_question([doubt for doubt in plan.doubts if doubt.weight == Severity.NOTE]),
             "refusals": services.obstacles_of(plan, actor=self.user, add_members=True),
             "may_undo": len(self.steps) > 1,
         }

@@ -16,21 +16,21 @@ from councils.minutes.forms.minutes import (
     ReturnMinutesForm,
     SettleMinutesForm,
 )
-from councils.minutes.ordering import arranged
+from councils.minutes.ordering import ordered_utterances
 from councils.minutes.services import minutes as services
 from councils.minutes.services import utterances
 from councils.minutes.sheets import CODE
-from councils.minutes.views.minutes_editor import MINUTES, SECTION, sent_message
+from councils.minutes.views.minutes_editor import MINUTES, SECTION, review_requested_message
 from councils.models import Minutes, MinutesStatus, Utterance
 from nerima_core.common.municipality import localize
 from nerima_core.common.text import parse_pk
 from nerima_core.common.views import htmx_redirect
-from nerima_core.dispatches.views.mixins import ask_approval
+from nerima_core.dispatches.views.mixins import request_paper_approval
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
 from nerima_core.printing import document_info, output, pdf
 from nerima_core.printing.responses import pdf_response
-from nerima_core.web.error_handling import refuse_output
+from nerima_core.web.error_handling import redirect_if_facts_changed
 from nerima_core.web.service_views import ActionView
 from nerima_core.web.sheets import sheet_pdf
 from nerima_core.web.word import sheet_word, word_response
@@ -81,7 +81,9 @@ def export_minutes(request: SignedInRequest, pk: int) -> HttpResponse:
 
 def _refusal(request: HttpRequest, minutes: Minutes) -> HttpResponse | None:
     """Settled minutes are a record, and always print."""
-    return refuse_output(request, [] if minutes.settled_on else minutes_changes(minutes), minutes.get_absolute_url())
+    return redirect_if_facts_changed(
+        request, [] if minutes.settled_on else minutes_changes(minutes), minutes.get_absolute_url()
+    )
 
 
 class MinutesFormView(MeetingFormView):
@@ -131,7 +133,7 @@ class SendMinutesView(ActionView):
     service = services.send_minutes
 
     def get_success_message(self, result: Any) -> str:
-        return sent_message(self.user)
+        return review_requested_message(self.user)
 
 
 class SettleMinutesView(MinutesFormView):
@@ -156,14 +158,14 @@ class SettleMinutesView(MinutesFormView):
     def succeed(self, result: Any) -> HttpResponse:
         response = super().succeed(result)
         if self.asks_approval:
-            ask_approval(self.request, services.PAPER_KIND, result)
+            request_paper_approval(self.request, services.PAPER_KIND, result)
         return response
 
     def get_explanation(self) -> str:
         """Open marks need a reason to stay."""
         marks = services.marks_left(self.object)
         about = f"未確認の箇所があります：{'、'.join(marks)}　" if marks else ""
-        if absent := absentees(self.object, arranged(self.object)):
+        if absent := absentees(self.object, ordered_utterances(self.object)):
             about += f"出席者にない発言者があります：{'、'.join(absent)}　"
         if count := services.beside_closed(self.object):
             about += f"非公開の議題の後に、議題が未選択の発言が{count}件あります。"

@@ -11,7 +11,7 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.views.decorators.http import require_GET, require_POST
 
-from councils.meetings.discrepancies import of_minutes
+from councils.meetings.discrepancies import minutes_discrepancies
 from councils.meetings.notifications import reviewers
 from councils.meetings.sections import meeting_frame
 from councils.minutes import confidentiality, editions
@@ -22,7 +22,7 @@ from councils.minutes.closed_item_warnings import misplaced_speech_warning
 from councils.minutes.excerpts import excerpt_for
 from councils.minutes.forms.minutes_editor import MinutesEditorForm
 from councils.minutes.legacy_lines import invented_lines
-from councils.minutes.ordering import arranged
+from councils.minutes.ordering import ordered_utterances
 from councils.minutes.publication_warnings import cautions_of
 from councils.minutes.services import minutes as services
 from councils.minutes.services import minutes_editing
@@ -30,7 +30,7 @@ from councils.minutes.services.utterances import move_utterance
 from councils.minutes.sheets import CODE
 from councils.models import Minutes, MinutesCorrection, MinutesStatus, Utterance
 from nerima_core.common.views import htmx_redirect, render_form
-from nerima_core.dispatches.views.mixins import ask_approval
+from nerima_core.dispatches.views.mixins import request_paper_approval
 from nerima_core.history import lost_updates
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
@@ -69,11 +69,13 @@ def save_minutes(request: SignedInRequest, pk: int) -> HttpResponse:
             with lost_updates.guard(request, lambda row, name: name == "explainer"):
                 added = create_once(request, save) if form.pasted.speeches else save()
             minutes.refresh_from_db()
-            return htmx_redirect(request, _go_on(request, form, added, has_doubts=_report(request, form, added)))
+            return htmx_redirect(
+                request, _run_button_action(request, form, added, has_doubts=_report(request, form, added))
+            )
     return _page(request, minutes, form)
 
 
-def sent_message(sender: User) -> str:
+def review_requested_message(sender: User) -> str:
     """Return the message saying which staff were notified of a review request (確認依頼).
 
     Council members have no accounts, so they are not notified.
@@ -92,7 +94,7 @@ def _report(request: SignedInRequest, form: MinutesEditorForm, added: list[Utter
     doubts = list(dict.fromkeys(form.strayed))
     if count := sum(bool(row.remark) for row in added):
         doubts.append(f"発言者や区切りの確認が必要な発言が{count}件あります。各発言の注記を確認してください。")
-    absent = absentees(form.minutes, arranged(form.minutes))
+    absent = absentees(form.minutes, ordered_utterances(form.minutes))
     if new := [f"「{label}」" for label in absent if label not in form.absent]:
         doubts.append(f"{''.join(new)}は、出席者にありません。発言者か出席者を確認してください。")
     if doubts:
@@ -100,7 +102,9 @@ def _report(request: SignedInRequest, form: MinutesEditorForm, added: list[Utter
     return bool(doubts)
 
 
-def _go_on(request: SignedInRequest, form: MinutesEditorForm, added: list[Utterance], *, has_doubts: bool) -> str:
+def _run_button_action(
+    request: SignedInRequest, form: MinutesEditorForm, added: list[Utterance], *, has_doubts: bool
+) -> str:
     minutes = form.minutes
     page = form.page
     here = minutes.get_absolute_url() + (f"?page={page.number}" if page.number > 1 else "")
@@ -118,7 +122,7 @@ def _go_on(request: SignedInRequest, form: MinutesEditorForm, added: list[Uttera
             messages.warning(request, f"{cause}保存のみ行いました。確認後に、もう一度操作してください。")
         elif then == "send":
             services.send_minutes(minutes, actor=request.user)
-            messages.success(request, sent_message(request.user))
+            messages.success(request, review_requested_message(request.user))
         elif then == "settle":
             # Outdated minutes are rejected here, on the page that has the refresh button (最新の内容を反映).
             if services.has_questions(minutes) and not minutes_changes(minutes):
@@ -126,7 +130,7 @@ def _go_on(request: SignedInRequest, form: MinutesEditorForm, added: list[Uttera
             services.settle_minutes(minutes, actor=request.user)
             messages.success(request, "会議要録を確定しました。")
             if key == "submit":
-                ask_approval(request, services.PAPER_KIND, minutes)
+                request_paper_approval(request, services.PAPER_KIND, minutes)
         elif not added:
             messages.success(request, "保存しました。")
     return here
@@ -145,7 +149,7 @@ def _page(request: SignedInRequest, minutes: Any, form: MinutesEditorForm | None
         "correction": correction,
         "corrections": editions.published_corrections(minutes) if minutes.has_corrections else (),
         "changes": changes,
-        "discrepancies": of_minutes(minutes.meeting),
+        "discrepancies": minutes_discrepancies(minutes.meeting),
     }
     if "save_minutes" not in may:
         is_settled = minutes.status == MinutesStatus.SETTLED

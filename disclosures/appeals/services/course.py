@@ -8,13 +8,13 @@ from django.db.models import Q
 
 from disclosures.appeals import part_rulings
 from disclosures.appeals.agents import Agent
-from disclosures.appeals.board_opinions import keep_report
+from disclosures.appeals.board_opinions import store_board_opinion
 from disclosures.appeals.current_decision import decision_in_force
 from disclosures.appeals.notifications import notify_departments
 from disclosures.appeals.part_rulings import Opened
 from disclosures.appeals.procedure_warnings import last_day_of_hearing
 from disclosures.appeals.rules import UPHOLDING, first_served, parties_of, why_consultation_is_needed
-from disclosures.appeals.services.parties import Person, add_party, list_parties, store_agent
+from disclosures.appeals.services.parties import Person, add_party, store_agent, sync_parties
 from disclosures.appeals.services.redecisions import discard_decision, draft_from_ruling, plan_decision
 from disclosures.cases.responsible_organs import Organ, ResponsibleOrgans
 from disclosures.cases.services.closing import resume_for_appeal
@@ -111,7 +111,7 @@ def _file(
     party = add_party(appeal, PartyRole.APPELLANT, appellant, actor, action)
     if agent:
         store_agent(party, agent, actor, action)
-    list_parties(appeal, actor, action)
+    sync_parties(appeal, actor, action)
     resume_for_appeal(case, actor)
     notify_departments(appeal, "について、審査請求がありました。", actor)
     return appeal
@@ -169,11 +169,11 @@ def report_appeal(
     conclusion = part_rulings.conclusion_of(row, opened, conclusion, "conclusion")
     values: dict[str, object] = {"reported_on": reported_on, "report_number": number, "report_conclusion": conclusion}
     texts = {"report_summary": summary, part_rulings.REPORTED: part_rulings.as_text(opened)}
-    if (conclusion, opened) != (row.report_conclusion, part_rulings.opened_in(row, part_rulings.REPORTED)):
+    if (conclusion, opened) != (row.report_conclusion, part_rulings.disclosed_parts(row, part_rulings.REPORTED)):
         discard_decision(row, actor, action)
         values |= without_draft(row)
     write(row, actor, action, values, texts)
-    return write(row, actor, action, {"report_file": keep_report(row, pdf, actor)}, {}) if pdf else row
+    return write(row, actor, action, {"report_file": store_board_opinion(row, pdf, actor)}, {}) if pdf else row
 
 
 @transaction.atomic
@@ -242,7 +242,7 @@ def _departure(appeal: Appeal, ruling: Ruling, opened: Opened | None) -> str:
     """What of the 答申 the ruling does not follow, in words; else empty."""
     if appeal.report_conclusion not in ("", ruling):
         return f"結論（{appeal.get_report_conclusion_display()}）"
-    advised = part_rulings.opened_in(appeal, part_rulings.REPORTED)
+    advised = part_rulings.disclosed_parts(appeal, part_rulings.REPORTED)
     return "部分ごとの判断" if None not in (advised, opened) and advised != opened else ""
 
 
@@ -314,5 +314,5 @@ def running(appeal: Appeal, actor: Actor, action: str) -> Appeal:
     row = locked_row(appeal, actor, action)
     if row.ruled_on is not None:
         raise DomainError("取り下げられた審査請求です。" if row.is_withdrawn else "裁決済みの審査請求です。")
-    list_parties(row, actor, action)
+    sync_parties(row, actor, action)
     return row

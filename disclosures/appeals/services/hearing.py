@@ -8,7 +8,7 @@ from django.db import transaction
 
 from disclosures.appeals.current_decision import DecryptedPart, documents_of, notice_of
 from disclosures.appeals.effective_dates import deemed_served_on
-from disclosures.appeals.event_labels import BY_THE_BOARD, EVENT_WORDS
+from disclosures.appeals.event_labels import BY_THE_BOARD, EVENT_LABELS
 from disclosures.appeals.procedure_warnings import last_of
 from disclosures.appeals.rules import (
     FULL_GRANT_ONLY,
@@ -27,7 +27,7 @@ from disclosures.appeals.stays import (
     STAY_EVENTS,
     is_stayed,
     last_stay,
-    open_application,
+    open_stay_application,
     require_no_execution,
 )
 from disclosures.cases.services.entries import enter, remove_row, write
@@ -49,7 +49,7 @@ _FOLLOWS = {
     EventKind.SEPARATED: (EventKind.JOINED,),
 }
 # For each kind of event, the later kinds that depend on it and therefore block its removal.
-_ANSWERS: dict[str, tuple[EventKind, ...]] = {
+_DEPENDENT_EVENTS: dict[str, tuple[EventKind, ...]] = {
     EventKind.STAY_ASKED: (EventKind.STAY_REFUSED, EventKind.STAY_ANSWERED),
     EventKind.STAY_REFUSED: (EventKind.STAY_ANSWERED,),
     EventKind.STAY: (EventKind.STAY_ANSWERED,),
@@ -57,7 +57,7 @@ _ANSWERS: dict[str, tuple[EventKind, ...]] = {
     EventKind.JOINED: (EventKind.SEPARATED,),
 }
 # For each kind of event, the notices that must be sent again after it.
-_RENEWS = {
+_NOTICES_TO_RESEND = {
     EventKind.ORDER: (ORDER_TOLD,),
     EventKind.STAY: (STAY_TOLD, STAY_END_TOLD),
     EventKind.STAY_LIFTED: (STAY_END_TOLD,),
@@ -76,9 +76,9 @@ def record_appeal_event(
     note: str = "",
 ) -> AppealEvent:
     """Record an event in the appeal's hearing (審理の経過). Raises DomainError, WrongDay or ValidationError."""
-    checked = _reported_by if kind in BY_THE_BOARD else _running_on
+    checked = _lock_reported_appeal if kind in BY_THE_BOARD else _lock_open_appeal
     appeal = checked(appeal, happened_on, on, actor, "record_appeal_event")
-    if kind not in EVENT_WORDS:
+    if kind not in EVENT_LABELS:
         raise ValidationError({"kind": "執行停止の決定と解除、公示送達は、それぞれの画面から登録してください。"})
     if kind == EventKind.STAY_ASKED:
         _require_new_application(appeal, happened_on)
@@ -95,7 +95,7 @@ def record_appeal_event(
     return _enter(appeal, kind, happened_on, due_on, note, actor, "record_appeal_event")
 
 
-def _reported_by(appeal: Appeal, day: date, on: date, actor: Actor, action: str) -> Appeal:
+def _lock_reported_appeal(appeal: Appeal, day: date, on: date, actor: Actor, action: str) -> Appeal:
     appeal = locked_row(appeal, actor, action)
     if appeal.reported_on is None:
         raise DomainError("審査会の答申が未登録です。先に答申を登録してください。")
@@ -108,7 +108,7 @@ def _reported_by(appeal: Appeal, day: date, on: date, actor: Actor, action: str)
 
 
 def _require_new_application(appeal: Appeal, day: date) -> None:
-    if open_application(appeal):
+    if open_stay_application(appeal):
         raise DomainError("執行停止の申立てを登録済みです。先に、その申立てに対する決定を登録してください。")
     if (stay := last_stay(appeal)) and stay.ended_on is None and stay.holds_on(day):
         raise DomainError("既に執行停止中のため、申立ての登録は不要です。")
@@ -122,8 +122,8 @@ def decide_stay(
 
     Raises DomainError, WrongDay or ValidationError.
     """
-    appeal = _running_on(appeal, happened_on, on, actor, "decide_stay")
-    if (application := open_application(appeal)) is None:
+    appeal = _lock_open_appeal(appeal, happened_on, on, actor, "decide_stay")
+    if (application := open_stay_application(appeal)) is None:
         raise DomainError("決定していない執行停止の申立てがありません。")
     if happened_on < application.happened_on:
         message = f"申立てのあった日（{format_date(application.happened_on)}）以後の日にしてください。"
@@ -141,14 +141,14 @@ def stay_disclosure(appeal: Appeal, *, happened_on: date, on: date, actor: Actor
 
     Raises DomainError, WrongDay or ValidationError.
     """
-    appeal = _running_on(appeal, happened_on, on, actor, "stay_disclosure")
+    appeal = _lock_open_appeal(appeal, happened_on, on, actor, "stay_disclosure")
     if not appeal.is_by_third_party:
         raise DomainError("執行停止は、開示する決定に対する第三者の審査請求について登録します。")
     if is_stayed(appeal):
         raise DomainError("執行停止を登録済みです。")
     if (before := last_stay(appeal)) and happened_on < (before.ended_on or happened_on):
         raise ValidationError({"happened_on": "先の執行停止を解除した日より前です。"})
-    if (application := open_application(appeal)) and happened_on < application.happened_on:
+    if (application := open_stay_application(appeal)) and happened_on < application.happened_on:
         raise ValidationError({"happened_on": "執行停止の申立てのあった日より前です。"})
     event = _enter(appeal, EventKind.STAY, happened_on, None, note, actor, "stay_disclosure")
     require_no_execution(appeal)
@@ -161,7 +161,7 @@ def lift_stay(appeal: Appeal, *, happened_on: date, on: date, actor: Actor, note
 
     Raises DomainError, WrongDay or ValidationError.
     """
-    appeal = _running_on(appeal, happened_on, on, actor, "lift_stay")
+    appeal = _lock_open_appeal(appeal, happened_on, on, actor, "lift_stay")
     if (stay := last_stay(appeal)) is None or stay.ended_on:
         raise DomainError("解除する執行停止がありません。")
     if happened_on < stay.order.happened_on:
@@ -169,7 +169,7 @@ def lift_stay(appeal: Appeal, *, happened_on: date, on: date, actor: Actor, note
     return _enter(appeal, EventKind.STAY_LIFTED, happened_on, None, note, actor, "lift_stay")
 
 
-def _running_on(appeal: Appeal, day: date, on: date, actor: Actor, action: str) -> Appeal:
+def _lock_open_appeal(appeal: Appeal, day: date, on: date, actor: Actor, action: str) -> Appeal:
     appeal = running(appeal, actor, action)
     require_day(appeal.case, "手続の日", day, on)
     if day < appeal.filed_on:
@@ -186,8 +186,8 @@ def _enter(
     # lifted.
     is_guarded = kind in (*STAY_EVENTS, EventKind.STAY_ASKED, EventKind.STAY_REFUSED)
     event: AppealEvent = write(*new) if is_guarded else enter(*new)[0]
-    for party in parties_of(appeal) if kind in _RENEWS else ():
-        told = [name for name in _RENEWS[kind] if kind in STAY_EVENTS or (getattr(party, name) or day) < day]
+    for party in parties_of(appeal) if kind in _NOTICES_TO_RESEND else ():
+        told = [name for name in _NOTICES_TO_RESEND[kind] if kind in STAY_EVENTS or (getattr(party, name) or day) < day]
         write(party, actor, action, dict.fromkeys(told), {})
     return event
 
@@ -224,7 +224,7 @@ def remove_appeal_event(event: AppealEvent, *, reason: str, actor: Actor) -> App
 def _require_unused(event: AppealEvent) -> None:
     if event.party and event.party.ruling_told_on == deemed_served_on(event):
         raise DomainError("公示送達の完了を登録済みです。先に、裁決書を未送付に戻すか、通知日を改めてください。")
-    later = event.appeal.events.standing().filter(pk__gt=event.pk, kind__in=_ANSWERS.get(event.kind, ()))
+    later = event.appeal.events.standing().filter(pk__gt=event.pk, kind__in=_DEPENDENT_EVENTS.get(event.kind, ()))
     if answer := later.last():
         raise DomainError(f"この後の「{answer.get_kind_display()}」があります。後の登録から順に取り消してください。")
 
@@ -267,7 +267,7 @@ def redecide_appeal(
         raise ValidationError({"decided_on": "通知書を別に作成したときは、決定した日も入力してください。"})
     was_silent = appeal.outcome is not None and appeal.outcome.kind == OutcomeKind.EXISTENCE_REFUSED
     if title_checks.needs_check(kind, hides_titles=was_silent):
-        title_checks.require_checked(title_checks.untold_after(appeal, documents_of(appeal)), checked_titles)
+        title_checks.require_checked(title_checks.with_unprinted_titles(appeal, documents_of(appeal)), checked_titles)
     store_parts(appeal, kind, withheld, actor, action)
     values = {"new_kind": kind, "new_decided_on": decided_on, "new_notified_on": notified_on}
     write(appeal, actor, action, values, {"new_reason": reason})

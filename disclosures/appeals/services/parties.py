@@ -10,7 +10,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from disclosures.appeals.agents import Agent
-from disclosures.appeals.notices import owed
+from disclosures.appeals.notices import required_notices
 from disclosures.appeals.rules import NOTICES, objectors, parties_of
 from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import locked_row, require_day
@@ -49,7 +49,7 @@ def add_party(appeal: Appeal, role: PartyRole, person: Person, actor: Actor, act
     return party
 
 
-def list_parties(appeal: Appeal, actor: Actor, action: str) -> None:
+def sync_parties(appeal: Appeal, actor: Actor, action: str) -> None:
     """Ensure that the appeal has a party row for the requester and for each objecting third party (法第105条第2項).
 
     Removes an objector who has stopped objecting and has not been notified of the consultation.
@@ -80,7 +80,7 @@ def join_appeal(
         raise ValidationError({"joined_on": "参加した日が、審査請求のあった日より前です。"})
     if opposes and person.is_requester:
         raise ValidationError({"opposes": "開示に反対できるのは、請求者以外の参加人だけです。"})
-    list_parties(appeal, actor, "join_appeal")
+    sync_parties(appeal, actor, "join_appeal")
     party = add_party(appeal, PartyRole.PARTICIPANT, person, actor, "join_appeal")
     if party.role == PartyRole.APPELLANT:
         raise ValidationError({"who": "審査請求人は、参加人になれません。"})
@@ -155,7 +155,7 @@ def notify_party(party: AppealParty, *, days: Mapping[str, date], on: date, acto
 
 def require_party_days(party: AppealParty, days: Mapping[str, date], on: date) -> None:
     """Raise WrongDay or ValidationError unless `days` gives valid sending dates for notices that the party must get."""
-    due = {} if party.appeal.is_removed else owed(party)
+    due = {} if party.appeal.is_removed else required_notices(party)
     if not days:
         raise ValidationError("通知した日を入力してください。" if due else "この関係人に必要な通知はありません。")
     for name, day in days.items():

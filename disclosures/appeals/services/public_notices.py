@@ -8,7 +8,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from disclosures.appeals.effective_dates import NOTICE_PERIOD, deemed_served_on, public_notice_of
-from disclosures.appeals.notices import owed
+from disclosures.appeals.notices import required_notices
 from disclosures.appeals.rules import RULING_TOLD
 from disclosures.appeals.services.parties import notify_party
 from disclosures.cases import prefetches
@@ -35,7 +35,7 @@ def begin_public_notice(party: AppealParty, *, happened_on: date, note: str, on:
     if party.letters.filter(kind=LetterKind.RULING, status=PaperStatus.DRAFT).exists():
         raise DomainError("裁決書が下書きです。発出してから、登録してください。")
     require_day(party.case, "公示を始めた日", happened_on, on)
-    first = owed(party)[RULING_TOLD]
+    first = required_notices(party)[RULING_TOLD]
     if dispatch := _dispatch_of(party):
         first = max([first, dispatch.paper_day, *(returned_on for _, returned_on in dispatch.returned_days)])
     if happened_on < first:
@@ -68,7 +68,7 @@ def complete_public_notice(party: AppealParty, *, on: date, actor: Actor) -> App
 
 def _unserved(party: AppealParty, actor: Actor, action: str) -> AppealParty:
     party = locked_row(party, actor, action)
-    if party.appeal.is_removed or RULING_TOLD not in owed(party):
+    if party.appeal.is_removed or RULING_TOLD not in required_notices(party):
         raise DomainError("この関係人に送達する裁決書はありません。")
     if party.ruling_told_on:
         raise DomainError("裁決書を送付済みです。届かずに戻ったときは、先に返戻を登録してください。")

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from django.core.exceptions import ValidationError
 
 from disclosures.appeals.current_decision import DecryptedPart, documents_of, parts_after, parts_before
-from disclosures.appeals.part_rulings import RULED, opened_in, parts_left
+from disclosures.appeals.part_rulings import RULED, disclosed_parts, parts_still_withheld
 from disclosures.appeals.rules import as_ruled, results_allowed
 from disclosures.cases.responsible_organs import ResponsibleOrgans, is_outside_the_act
 from disclosures.cases.services.entries import write
@@ -22,16 +22,16 @@ def draft_from_ruling(appeal: Appeal, actor: Actor) -> None:
 
     The request must be locked.
     """
-    if opened_in(appeal, RULED) and not appeal.new_kind:
+    if disclosed_parts(appeal, RULED) and not appeal.new_kind:
         plan_decision(appeal, actor)
 
 
 def implied_decision(appeal: Appeal) -> tuple[OutcomeKind, list[DecryptedPart]] | None:
     """Return the result and withheld parts that the ruling or its draft dictates, or None if there is a choice."""
     allowed = results_allowed(as_ruled(appeal))
-    if not (opened := opened_in(appeal, RULED)):
+    if not (opened := disclosed_parts(appeal, RULED)):
         return (allowed[0], []) if allowed in ([OutcomeKind.FULL], [OutcomeKind.ACCEPTED]) else None
-    parts = parts_left(appeal, opened)
+    parts = parts_still_withheld(appeal, opened)
     kind = OutcomeKind.PARTIAL if parts else OutcomeKind.FULL
     try:
         _check_parts(appeal, kind, parts)

@@ -35,7 +35,7 @@ def undo_appeal_ruling(appeal: Appeal, *, reason: str, actor: Actor) -> Appeal:
     appeal.outcome, appeal.filed_against = _unless_relied_on(appeal).filed_against or appeal.outcome, None
     appeal.inaction_finding = ""
     appeal.seal(ruling_reason="", departure_reason="", ruling_parts="")
-    _unmake(appeal, "", actor, reason)
+    _clear_ruling(appeal, "", actor, reason)
     resume_for_appeal(appeal.case, actor)
     return appeal
 
@@ -45,18 +45,18 @@ def return_ruling_to_draft(appeal: Appeal, actor: Actor) -> None:
 
     The request must be locked. Raises DomainError if something already relies on the ruling.
     """
-    _unmake(_unless_relied_on(appeal), appeal.ruling, actor, "決裁後の差戻し")
+    _clear_ruling(_unless_relied_on(appeal), appeal.ruling, actor, "決裁後の差戻し")
 
 
 def _unless_relied_on(appeal: Appeal) -> Appeal:
-    if appeal.ruled_on and (what := _resting_on(appeal, appeal.ruled_on)):
+    if appeal.ruled_on and (what := _ruling_dependent(appeal, appeal.ruled_on)):
         raise DomainError(
             f"この{'取下げ' if appeal.is_withdrawn else '裁決'}に基づく{what}があるため、取り消せません。"
         )
     return appeal
 
 
-def _unmake(appeal: Appeal, draft: str, actor: Actor, reason: str) -> None:
+def _clear_ruling(appeal: Appeal, draft: str, actor: Actor, reason: str) -> None:
     if appeal.ruled_on:
         notify_departments(
             appeal, f"の{'審査請求の取下げ' if appeal.is_withdrawn else '裁決'}の登録は、取り消されました。", actor
@@ -101,7 +101,7 @@ def remove_appeal(appeal: Appeal, *, reason: str, actor: Actor) -> Appeal:
     return appeal
 
 
-def _resting_on(appeal: Appeal, ruled_on: date) -> str:
+def _ruling_dependent(appeal: Appeal, ruled_on: date) -> str:
     """Return a label for something issued or recorded because of the ruling, or "" if there is nothing."""
     case, is_changed = appeal.case, overturns(appeal)
     if case.letters.issued().filter(appeal=appeal, kind__in=FOLLOWING).exists():
@@ -124,5 +124,5 @@ def _resting_on(appeal: Appeal, ruled_on: date) -> str:
 def _search_after(appeal: Appeal) -> str:
     if searches.found_documents(appeal).exists():
         return "対象文書の登録"
-    is_awaited = searches.redeciding(appeal.case) == appeal and searches.awaited_referrals(appeal.case)
+    is_awaited = searches.appeal_awaiting_redecision(appeal.case) == appeal and searches.awaited_referrals(appeal.case)
     return "回答待ちの照会" if is_awaited else ""

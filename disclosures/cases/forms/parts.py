@@ -28,7 +28,7 @@ def suggest_due(field: forms.Field, days: int, *, on: date, decide_by: date | No
 def phrases_of(case: DisclosureRequest) -> list[Phrase]:
     """理由の文例 for the grounds of a request, in the order of the grounds."""
     rows = Phrase.objects.as_of(case.received_on).filter(ground__in=grounds_of(case)).select_related("ground")
-    return prefetches.once(case, "phrases", lambda: list(rows.order_by("ground__position", "position", "pk")))
+    return prefetches.cached_read(case, "phrases", lambda: list(rows.order_by("ground__position", "position", "pk")))
 
 
 def amount_box(label: str, most: int = 9_999_999, **options: Any) -> forms.IntegerField:

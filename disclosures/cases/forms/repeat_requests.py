@@ -21,7 +21,7 @@ class RepeatRequestForm(ReceiveRequestForm):
     def __init__(self, *args: Any, same_as: DisclosureRequest, **kwargs: Any) -> None:
         self.earlier = same_as
         self.earlier_proofs = list(same_as.proofs.standing().select_related("kind"))
-        self.offers_visit = bool(self.earlier_proofs) and _is_of_today(same_as)
+        self.offers_visit = bool(self.earlier_proofs) and _was_received_or_entered_today(same_as)
         if self.offers_visit:
             self.GROUPS = (("visit", "", ("intake", "proofs")), *self.GROUPS)
             self.GROUP_AFTER = {**self.GROUP_AFTER, "visit": "visit", "post": "visit"}
@@ -70,7 +70,7 @@ class RepeatRequestForm(ReceiveRequestForm):
         self.add_error("visit", f"{what}が、前の請求と異なります。「異なる」を選択し、確認した書類を入力してください。")
 
 
-def _is_of_today(case: DisclosureRequest) -> bool:
+def _was_received_or_entered_today(case: DisclosureRequest) -> bool:
     """Return whether the request was received or first entered today.
 
     Two requests that came in one envelope may be entered on a later day.

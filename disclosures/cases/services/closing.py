@@ -15,11 +15,11 @@ from disclosures.cases.services.entries import take_back, write
 from disclosures.cases.services.rows import locked, settled_status
 from disclosures.decisions.outcomes import SHOWING
 from disclosures.execution.handovers import (
+    current_application,
     disclosed_by,
     documents_left,
+    notified_disclosures,
     parts_key,
-    present_application,
-    told_disclosures,
 )
 from disclosures.models import DisclosureRequest, Handover, Outcome, RequestStatus
 from nerima_core.common.request_cache import request_cache_scope
@@ -49,7 +49,7 @@ class AwaitedExecution(NamedTuple):
     @property
     def is_asked_for(self) -> bool:
         """Return whether the requester has asked for it, so that it cannot lapse."""
-        if self.needs_no_application or present_application(self.outcome):
+        if self.needs_no_application or current_application(self.outcome):
             return True
         return not self.follows_ruling and any(row.returned_on for row in prefetches.of(self.outcome, "executions"))
 
@@ -102,7 +102,7 @@ def _give_up(case: DisclosureRequest, reason: str, actor: Actor) -> None:
 @request_cache_scope()
 def unfinished(case: DisclosureRequest, on: date) -> list[str]:
     """What only the days tell: a disclosure that the person may still ask for, and letters that never went out."""
-    begun = (some for some in told_disclosures(case) if not all(one.is_left for one in some))
+    begun = (some for some in notified_disclosures(case) if not all(one.is_left for one in some))
     rest = [one for some in begun for one in some if one.is_left]
     found = [
         f"{'裁決に基づく' if one.follows_ruling else ''}開示を実施していません"
@@ -114,7 +114,7 @@ def unfinished(case: DisclosureRequest, on: date) -> list[str]:
         found.append(f"{left}を交付していません（実施を登録するか、交付しない理由を入力して終了してください）")
     if case.fee_owed:
         found.append("未受領の手数料があります")
-    letters = prefetches.every(case, "letters")
+    letters = prefetches.all_rows(case, "letters")
     if any(one.status == PaperStatus.DRAFT for one in letters):
         found.append("下書きのままの通知書等があります（発出するか、取りやめてください）")
     if any(one.stage in (Status.ISSUED, UNDELIVERED) for one in letters):
@@ -126,8 +126,8 @@ def awaited_executions(case: DisclosureRequest) -> list[AwaitedExecution]:
     """The disclosures that were notified and not carried out for all their documents, those after a ruling last."""
     if case.lapsed_on is not None:
         return []
-    told, executed = [], prefetches.standing(case, "executions")
-    for outcome in prefetches.standing(case, "outcomes"):
+    told, executed = [], prefetches.active_rows(case, "executions")
+    for outcome in prefetches.active_rows(case, "outcomes"):
         if (decision := decision_in_force(outcome)).discloses:
             is_anew = decision.appeal is not None and decision.told_on is not None
             day = decision.told_on if is_anew else outcome.notified_on if outcome.kind in SHOWING else None

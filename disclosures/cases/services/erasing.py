@@ -17,12 +17,12 @@ from disclosures.models import DisclosureRequest, Erasure
 from disclosures.models.requests import DISPOSAL_KIND, AboutRequest
 from disclosures.redaction import storage
 from disclosures.requesters.services import names, trail_texts
-from disclosures.requesters.services.name_patterns import Parts
+from disclosures.requesters.services.name_patterns import NameMatchLevel
 from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import format_date
 from nerima_core.files import issued_pdfs
 from nerima_core.files.models import KeptPaper
-from nerima_core.history.encrypted_texts import is_clear
+from nerima_core.history.encrypted_texts import is_plaintext
 from nerima_core.history.errors import DomainError
 from nerima_core.history.sealed import SealedField
 from nerima_core.history.write_context import Actor
@@ -99,13 +99,13 @@ def _encrypt_earlier_texts(case: DisclosureRequest, actor: Actor, action: str) -
         if columns := names.once_clear_columns(model):
             rows = model.objects.filter(**names.rows_of(model, case))
             for pk, *texts in list(rows.values_list("pk", *columns)):
-                if any(map(is_clear, texts)):
+                if any(map(is_plaintext, texts)):
                     (case if model is DisclosureRequest else rows.get(pk=pk)).save_as(actor, action=action)
 
 
 def _remains(case: DisclosureRequest) -> str:
     """What the erasure cannot reach. Other registers are not named: that would point at the person for good."""
-    found, texts, pattern = [], list(names.clear_texts(case)), names.pattern_of(case, Parts.ANYWHERE)
+    found, texts, pattern = [], list(names.clear_texts(case)), names.pattern_of(case, NameMatchLevel.ANYWHERE)
     if left := sorted({label for label, text, _ in texts if names.names_somebody(pattern, text)}):
         found.append(
             f"「{'」「'.join(left)}」に入力された氏名等は、暗号化されていないため、データベースと履歴に残る"
@@ -125,7 +125,7 @@ def _forget_traces(case: DisclosureRequest) -> list[str]:
     Refusing such a search when it is saved would tell anybody who has made a request. An unsent form is somebody's
     work, so a family name alone does not cost it.
     """
-    titled = names.pattern_of(case, Parts.TITLED)
+    titled = names.pattern_of(case, NameMatchLevel.TITLED)
     counts = {
         "保存した条件": saved_lists.forget_where(partial(names.names_somebody, names.pattern_of(case))),
         "入力画面の一時保存": buffering.forget_where(partial(names.names_somebody, titled)),

@@ -29,7 +29,7 @@ def steps_of(case: DisclosureRequest, may: Collection[str], today: date, *, comp
     steps = [
         *before_decision.receipt(progress),
         *before_decision.corrections(progress),
-        *before_decision.longer_term(progress),
+        *before_decision.extension_notices(progress),
         *before_decision.search(progress),
         *before_decision.third_parties(progress),
         *own_wish(progress),
@@ -45,7 +45,7 @@ def steps_of(case: DisclosureRequest, may: Collection[str], today: date, *, comp
     ]
     steps = _without_early_reasons(steps)
     steps += after_decision.closing(progress, is_next=blocking_step(steps) is None)
-    steps = handover.with_copies_in_sending(with_work_first(steps, today))
+    steps = handover.with_originals_in_handover(with_work_first(steps, today))
     count = OfficeDays().countdown
     return [replace(step, count=count) if step.due else step for step in steps]
 

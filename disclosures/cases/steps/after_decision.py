@@ -24,7 +24,7 @@ from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.web.steps import Step, StepLink
 
 _TIME_TO_REMEDY = timedelta(days=7)
-_GONE = (Status.SENT, Status.REPLACED)
+_SENT_STAGES = (Status.SENT, Status.REPLACED)
 
 
 def notices(progress: RequestProgress) -> Iterator[Step]:
@@ -41,7 +41,7 @@ def notices(progress: RequestProgress) -> Iterator[Step]:
             if step.done or is_owed:
                 yield step
     for letter in progress.letters:
-        if letter.stage not in _GONE and (why := why_barred(progress.case, letter.kind)):
+        if letter.stage not in _SENT_STAGES and (why := why_barred(progress.case, letter.kind)):
             paper, undo = ("下書き", "取りやめ") if letter.status == PaperStatus.DRAFT else ("書類", "取消し")
             button = progress.button(f"{paper}を確認", "view_letter", letter.pk)
             yield Step(f"{paper}の{undo}（{letter.get_kind_display()}）", note=why, button=button)
@@ -138,17 +138,17 @@ def closing(progress: RequestProgress, *, is_next: bool) -> Iterator[Step]:
     elif progress.is_open and not progress.outcomes:
         yield Step("終了", code=StepCode.CLOSE)
     elif points := [*shown_refusals(case), *unfinished(case, progress.today)]:
-        step = Step("終了", code=StepCode.CLOSE, links=_give_up(progress))
+        step = Step("終了", code=StepCode.CLOSE, links=_close_without_handover_links(progress))
         yield replace(step, note=f"{'。'.join(points)}。", links=[*_drafts(progress), *step.links]) if is_next else step
     elif any(one.follows_ruling for one in progress.awaited):
         note = "裁決に基づく開示を実施していません。" if is_next else ""
-        yield Step("終了", code=StepCode.CLOSE, note=note, links=_give_up(progress))
+        yield Step("終了", code=StepCode.CLOSE, note=note, links=_close_without_handover_links(progress))
     else:
         button = progress.button("請求を終了", "close_request")
         yield Step("終了", code=StepCode.CLOSE, button=button)
 
 
-def _give_up(progress: RequestProgress) -> list[StepLink]:
+def _close_without_handover_links(progress: RequestProgress) -> list[StepLink]:
     has_documents = any(plan.documents or plan.follows_ruling for plan in progress.plans)
     return (
         progress.links("交付せずに終了", "close_request") if has_documents and not shown_refusals(progress.case) else []
@@ -162,5 +162,5 @@ def _erasure(progress: RequestProgress, note: str) -> Step:
 
 
 def _drafts(progress: RequestProgress) -> list[StepLink]:
-    drafts = [one for one in progress.letters if one.stage not in _GONE]
+    drafts = [one for one in progress.letters if one.stage not in _SENT_STAGES]
     return [link for one in drafts for link in progress.links(one.get_kind_display(), "view_letter", one.pk)]

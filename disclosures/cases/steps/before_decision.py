@@ -156,7 +156,7 @@ def awaiting_answers(progress: RequestProgress, step: Step, awaited: list[Referr
     return replace(step, wait=RequestWait(heading, step.due, state="回答待ち", verb="所管課に回答を督促する"))
 
 
-def answering(referrals: list[Referral], may_answer: bool) -> list[Step]:
+def department_steps(referrals: list[Referral], may_answer: bool) -> list[Step]:
     """Return the steps that a department sees: one for answering each of its referrals."""
     return [
         Step(
@@ -197,7 +197,7 @@ def third_parties(progress: RequestProgress) -> Iterator[Step]:
             yield Step(title, optional=True, note="意見書の提出はありません。", button=button)
 
 
-def longer_term(progress: RequestProgress) -> Iterator[Step]:
+def extension_notices(progress: RequestProgress) -> Iterator[Step]:
     """Yield the steps for the written notice of an extension, or of the special deadline for mass requests
     (期限の特例).
 

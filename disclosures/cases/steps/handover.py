@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
-from disclosures.appeals.current_decision import decision_in_force, first_told_on
+from disclosures.appeals.current_decision import decision_in_force, first_notified_on
 from disclosures.appeals.rules import overturns
 from disclosures.appeals.stays import is_contested
 from disclosures.cases.steps.codes import StepCode
@@ -11,7 +11,7 @@ from disclosures.cases.steps.pending_events import RequestWait
 from disclosures.cases.steps.progress import RequestProgress, day_text
 from disclosures.decisions.outcomes import SHOWING, draft_of, words_of
 from disclosures.decisions.services.deciding import is_held_by_nobody
-from disclosures.execution.handover_plans import REVIEW_AFTER, Plan, Stage
+from disclosures.execution.handover_plans import REVIEW_AFTER, HandoverPlan, Stage
 from disclosures.execution.payment_balances import Account, accounts_of
 from disclosures.execution.services.executing import CONTESTED, earliest, why_not_executable
 from disclosures.kinds import RequestKind
@@ -52,7 +52,7 @@ def execution(progress: RequestProgress) -> Iterator[Step]:
     yield from (_finished(_TITLE, row) for row in _delivered(progress) if not _rulings_before(progress, row))
     if plans := [plan for plan in progress.plans if not plan.follows_ruling]:
         yield from (_step(progress, _TITLE, plan) for plan in plans)
-    elif (not shown and _may_disclose(progress)) or (not progress.is_closed and not all(map(first_told_on, shown))):
+    elif (not shown and _may_disclose(progress)) or (not progress.is_closed and not all(map(first_notified_on, shown))):
         yield Step(_TITLE, code=StepCode.EXECUTE)
 
 
@@ -91,7 +91,7 @@ def _finished(title: str, row: Execution) -> Step:
     return Step(title, done=True, note=f"{day_text(row.executed_on)}　{row.get_method_display()}")
 
 
-def with_copies_in_sending(steps: list[Step]) -> list[Step]:
+def with_originals_in_handover(steps: list[Step]) -> list[Step]:
     """Return the steps with the step for attaching originals merged, as links, into the handover step.
 
     Copies that are made on paper need no step of their own.
@@ -115,7 +115,7 @@ def _with_query(links: list[StepLink], query: str) -> list[StepLink]:
     return [StepLink(link.label, f"{link.url}?{query}") for link in links]
 
 
-def _step(progress: RequestProgress, title: str, plan: Plan) -> Step:
+def _step(progress: RequestProgress, title: str, plan: HandoverPlan) -> Step:
     if len(progress.plans) > 1:
         title = f"{title}（{_subject(plan)}）"
     step = Step(title, code=StepCode.EXECUTE)
@@ -148,7 +148,7 @@ def _step(progress: RequestProgress, title: str, plan: Plan) -> Step:
     return replace(step, wait=wait)
 
 
-def _posting(progress: RequestProgress, plan: Plan, step: Step, other_events: list[StepLink]) -> Step:
+def _posting(progress: RequestProgress, plan: HandoverPlan, step: Step, other_events: list[StepLink]) -> Step:
     links = other_events
     if plan.letter:
         links = [*progress.links("宛名を印刷", "print_address", plan.letter.pk), *links]
@@ -158,7 +158,7 @@ def _posting(progress: RequestProgress, plan: Plan, step: Step, other_events: li
     return replace(step, title=title, code=StepCode.SEND, links=[*_receipt(progress, plan), *links])
 
 
-def _payment_wait(progress: RequestProgress, plan: Plan, wait: RequestWait) -> RequestWait:
+def _payment_wait(progress: RequestProgress, plan: HandoverPlan, wait: RequestWait) -> RequestWait:
     """Return the pending event for a payment, turned into the office's task if the requester was not told the cost."""
     slip = progress.links("費用のお知らせを印刷", "print_cost_notice", plan.outcome.pk) if plan.unpaid else []
     if plan.is_cost_told is not False:
@@ -174,12 +174,12 @@ def _payment_wait(progress: RequestProgress, plan: Plan, wait: RequestWait) -> R
     )
 
 
-def _receipt(progress: RequestProgress, plan: Plan) -> list[StepLink]:
+def _receipt(progress: RequestProgress, plan: HandoverPlan) -> list[StepLink]:
     receipts = [payment for payment in plan.account.payments if payment.kind == PaymentKind.RECEIVED]
     return progress.links("領収書を印刷", "print_receipt", receipts[-1].pk) if receipts else []
 
 
-def _objection_wait(progress: RequestProgress, plan: Plan) -> RequestWait | None:
+def _objection_wait(progress: RequestProgress, plan: HandoverPlan) -> RequestWait | None:
     first_day = earliest(plan.outcome)
     # Show a wait only if time alone is missing. An outstanding notice or a stay would still block the disclosure later.
     if first_day is None or why_not_executable(plan.outcome, max(first_day, progress.today) + REVIEW_AFTER):
@@ -189,7 +189,7 @@ def _objection_wait(progress: RequestProgress, plan: Plan) -> RequestWait | None
     return replace(_OBJECTION, facts=_facts(progress, plan), events=events)
 
 
-def _events(progress: RequestProgress, plan: Plan) -> list[StepLink]:
+def _events(progress: RequestProgress, plan: HandoverPlan) -> list[StepLink]:
     """Return links for recording what can happen next in the handover, the expected event first."""
     key = plan.outcome.pk
     applied = progress.links("方法や日の申出があった", "record_application", key)
@@ -213,12 +213,12 @@ def _events(progress: RequestProgress, plan: Plan) -> list[StepLink]:
     return [*came, *applied, *([] if progress.compares and plan.unpaid == 0 else paid)]
 
 
-def _subject(plan: Plan) -> str:
+def _subject(plan: HandoverPlan) -> str:
     names = "、".join(row.name for row in plan.due_documents)
     return f"{words_of(plan.outcome)}　{names}".strip()
 
 
-def _facts(progress: RequestProgress, plan: Plan) -> list[tuple[str, str]]:
+def _facts(progress: RequestProgress, plan: HandoverPlan) -> list[tuple[str, str]]:
     if not progress.compares:  # lists do not show these details
         return []
     facts = [("対象", _subject(plan))] if len(progress.plans) > 1 else []
@@ -234,7 +234,7 @@ def _facts(progress: RequestProgress, plan: Plan) -> list[tuple[str, str]]:
     return [*facts, ("費用", _cost_text(plan))]
 
 
-def _cost_text(plan: Plan) -> str:
+def _cost_text(plan: HandoverPlan) -> str:
     account = plan.account
     settled = f"{account.credit:,}円を{'受領' if account.refundable else '減免'}済み" if account.credit else ""
     postage = plan.postage(plan.method)
@@ -283,7 +283,7 @@ def fees(progress: RequestProgress) -> Iterator[Step]:
 def _refund(progress: RequestProgress, account: Account) -> Iterator[Step]:
     """Yield the step for refunding the account's surplus, but only once no further decision or handover is expected."""
     is_awaited = any(plan.account.key == account.key for plan in progress.plans)
-    if is_awaited or progress.is_open or not (first_told_on(account.outcome) or progress.case.lapsed_on):
+    if is_awaited or progress.is_open or not (first_notified_on(account.outcome) or progress.case.lapsed_on):
         return
     button = progress.button("還付を登録", "record_payment", account.outcome.pk)
     yield Step(

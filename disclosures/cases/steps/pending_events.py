@@ -28,7 +28,7 @@ class RequestWait(PendingEvent):
         return self.is_task or (self.until is not None and self.until < today)
 
 
-def present_wait(steps: Sequence[Step]) -> RequestWait | None:
+def current_wait(steps: Sequence[Step]) -> RequestWait | None:
     step = current_step(steps) or blocking_step(steps)
     return step.wait if step and isinstance(step.wait, RequestWait) else None
 
@@ -39,12 +39,14 @@ def with_work_first(steps: list[Step], today: date) -> list[Step]:
     A referral (照会) and the closing do not count as such work.
     """
     others = [
-        step for step in steps if not _is_quiet(step, today) and step.code not in (StepCode.REFER, StepCode.CLOSE)
+        step
+        for step in steps
+        if not _is_only_waiting(step, today) and step.code not in (StepCode.REFER, StepCode.CLOSE)
     ]
     if current_step(others) is None:
         return steps
-    return [replace(step, optional=True) if _is_quiet(step, today) else step for step in steps]
+    return [replace(step, optional=True) if _is_only_waiting(step, today) else step for step in steps]
 
 
-def _is_quiet(step: Step, today: date) -> bool:
+def _is_only_waiting(step: Step, today: date) -> bool:
     return isinstance(step.wait, RequestWait) and not step.wait.is_due(today)

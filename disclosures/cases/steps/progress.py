@@ -12,7 +12,7 @@ from disclosures.cases import prefetches
 from disclosures.cases.services.closing import AwaitedExecution, awaited_executions
 from disclosures.deadlines.notice_dates import ACTS, is_of_earlier_term
 from disclosures.deadlines.renewals import renewals_of
-from disclosures.execution.handover_plans import Plan, plans_of
+from disclosures.execution.handover_plans import HandoverPlan, plans_of
 from disclosures.letters.subjects import Subject, course_subjects
 from disclosures.models import DisclosureRequest, Letter, LetterKind, RequestStatus
 from nerima_core.common.wareki import format_date
@@ -44,7 +44,7 @@ class RequestProgress:
         self.is_closed = case.status == RequestStatus.CLOSED
         self.outcomes, self.appeals = self.rows("outcomes"), self.rows("appeals")
         self.letters: list[Letter] = [
-            one for one in prefetches.every(case, "letters") if one.stage not in (Status.DROPPED, Status.CANCELLED)
+            one for one in prefetches.all_rows(case, "letters") if one.stage not in (Status.DROPPED, Status.CANCELLED)
         ]
         # Without either, nothing can be disclosed, paid for or corrected, so those queries are skipped.
         self.has_outcome_or_appeal = bool(self.outcomes or self.appeals)
@@ -52,7 +52,7 @@ class RequestProgress:
 
     def rows(self, name: str) -> list[Any]:
         """Return the request's rows in the relation `name`, without removed rows and draft decisions."""
-        return prefetches.standing(self.case, name)
+        return prefetches.active_rows(self.case, name)
 
     @cached_property
     def awaited(self) -> list[AwaitedExecution]:
@@ -60,7 +60,7 @@ class RequestProgress:
         return awaited_executions(self.case) if self.has_outcome_or_appeal else []
 
     @cached_property
-    def plans(self) -> list[Plan]:
+    def plans(self) -> list[HandoverPlan]:
         return [] if self.is_closed else plans_of(self.case, self.awaited, self.today)
 
     def button(self, label: str, action: str, *rows: int) -> Button | None:

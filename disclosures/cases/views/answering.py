@@ -76,7 +76,7 @@ class RequestFormView(ConfidentialMixin, ServiceFormView):
 
     def compare(self, form: Any, conflict: StaleEdit) -> list[conflicts.Difference]:
         """Without opening the page anew, which would write a look at a letter down twice."""
-        return conflicts.refuse_form(form, conflict, conflicts.reopened(form, form.of(conflict.current)))
+        return conflicts.report_edit_conflict(form, conflict, conflicts.unbound_copy(form, form.of(conflict.current)))
 
 
 class AsksByDayView(RequestFormView):

@@ -28,7 +28,7 @@ ERASED: Sequence[Panel] = (receipt_panel, deadline_panel, kept_outcomes_panel)
 
 def allowed_actions(request: SignedInRequest, case: DisclosureRequest) -> set[str]:
     """Whether a decided request is searched again would cost the table queries, so its loaded rows are asked first."""
-    is_searched = case.status == RequestStatus.OPEN or searches.redeciding(case)
+    is_searched = case.status == RequestStatus.OPEN or searches.appeal_awaiting_redecision(case)
     return rules.allowed(request.user, ACTIONS if is_searched else set(ACTIONS) - _SEARCHING, case)
 
 

@@ -7,7 +7,7 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.views.decorators.http import require_GET
 
 from disclosures.cases import prefetches
-from disclosures.cases.closing_on_sending import close_if_finished, usual_years, years_field
+from disclosures.cases.closing_on_sending import close_if_finished, default_retention_years, years_field
 from disclosures.cases.forms.closing import CloseForm, EraseForm
 from disclosures.cases.open_points import refusals
 from disclosures.cases.services import closing, erasing
@@ -72,7 +72,7 @@ class CloseRequestView(RequestFormView):
         return form
 
     def get_initial(self) -> dict[str, Any]:
-        return {"retention_years": usual_years(self.object)}
+        return {"retention_years": default_retention_years(self.object)}
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return {

@@ -83,7 +83,7 @@ class ShownThirdParty:
 
 def referrals_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any]:
     """所管課への照会: to a department its own."""
-    rows, documents = prefetches.standing(case, "referrals"), prefetches.standing(case, "documents")
+    rows, documents = prefetches.active_rows(case, "referrals"), prefetches.active_rows(case, "documents")
     if not rules.may_on_all(request.user, "view_referral"):
         rows = list(
             rules.permitted(case.referrals.standing(), request.user, "view_referral").select_related("department")
@@ -99,33 +99,33 @@ def course_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, Any
     """対象文書、決定、第三者、実施、審査請求、提供先, for whoever has `view_request_outcome`."""
     reads = rules.may(request.user, "decide_request")
     approves = rules.may(request.user, "view_letter")  # who reads the letter reads what it is about
-    documents = documents_shown(case, prefetches.standing(case, "documents"), reads=approves)
+    documents = documents_shown(case, prefetches.active_rows(case, "documents"), reads=approves)
     documents = documents if reads else [replace(one, url="") for one in documents]
     appeals = appeals_shown(case, reads=reads)
     outcomes = _outcomes(case, documents, reads=approves)
     third_parties = _third_parties(case, outcomes, reads=reads)
     # A third party's objection keeps a decision back (法第86条第3項).
     opposed = [wait_runs_from(outcome.row) for outcome in outcomes if opponents(outcome.row)]
-    correction, executions = corrected_on(case), prefetches.standing(case, "executions")
+    correction, executions = corrected_on(case), prefetches.active_rows(case, "executions")
     return {
         "documents": documents,
         "outcomes": outcomes,
         "third_parties": third_parties,
         "executions": [(row, opened(row, "tracking_number", reads=reads), handed_quantity(row)) for row in executions],
-        "applications": prefetches.standing(case, "applications"),
-        "payments": prefetches.standing(case, "payments"),
+        "applications": prefetches.active_rows(case, "applications"),
+        "payments": prefetches.active_rows(case, "payments"),
         "handovers": _handovers(case, reads=reads) if outcomes and documents else [],
         "earliest": execution_earliest(policy_of(case), max(opposed)) if opposed else None,
         "appeals": appeals,
         "correction": correction,
-        "recipients": prefetches.standing(case, "recipient_notices") if correction else [],
+        "recipients": prefetches.active_rows(case, "recipient_notices") if correction else [],
     }
 
 
 def _handovers(case: DisclosureRequest, *, reads: bool) -> list[tuple[int | None, str, str]]:
     """The key of the execution, the document's name, and the reason of one that was given up."""
     names = {document.pk: name for document, name in document_names(case).items()}
-    rows = [one for one in prefetches.standing(case, "handovers") if one.document_id in names]
+    rows = [one for one in prefetches.active_rows(case, "handovers") if one.document_id in names]
     rows = [one for one in rows if not (one.execution and one.execution.is_removed)]
     return [(row.execution_id, names[row.document_id], opened(row, "reason", reads=reads)) for row in rows]
 
@@ -140,7 +140,7 @@ def _outcomes(case: DisclosureRequest, documents: Iterable[Any], *, reads: bool)
     for one in documents:
         if one.outcome is not None:
             numbers.setdefault(one.outcome.pk, []).append(one.number)
-    rows, ends = prefetches.standing(case, "outcomes"), deadline_of(case)
+    rows, ends = prefetches.active_rows(case, "outcomes"), deadline_of(case)
     first = min(rows, key=lambda row: row.decided_on, default=None)
     return [
         ShownOutcome(
@@ -177,5 +177,5 @@ def _third_parties(case: DisclosureRequest, outcomes: Iterable[ShownOutcome], *,
             is_to_tell=bool(row.opposes)
             and any(concerns(row, one.row) and not is_told(row, one.row) for one in outcomes),
         )
-        for number, row in enumerate(prefetches.standing(case, "third_parties"), start=1)
+        for number, row in enumerate(prefetches.active_rows(case, "third_parties"), start=1)
     ]

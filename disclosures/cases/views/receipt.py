@@ -25,7 +25,7 @@ def receipt_panel(request: HttpRequest, case: DisclosureRequest) -> dict[str, An
         "special_notes": special_rules.notes(case, ResponsibleOrgans(case).bodies()) if decides else [],
         "has_fee": case.request_fee is not None or (case.closed_on is None and scheduled_fee(case) > 0),
         "waiver_reason": case.opened("waiver_reason") if reads else "",
-        "proofs": prefetches.standing(case, "proofs"),
+        "proofs": prefetches.active_rows(case, "proofs"),
         "late_after": _late_after(case),
         "erasable_from": erasable_from(case),
     }

@@ -14,7 +14,7 @@ class RowFormView(RequestFormView):
     rows: str
 
     def get_object(self) -> Any:
-        return row_of(prefetches.standing(super().get_object(), self.rows), self.kwargs["row"])
+        return row_of(prefetches.active_rows(super().get_object(), self.rows), self.kwargs["row"])
 
     @property
     def subject(self) -> Any:

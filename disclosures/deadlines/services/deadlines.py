@@ -5,7 +5,7 @@ from datetime import date
 from typing import Any
 
 from disclosures.cases import prefetches
-from disclosures.deadlines.notice_dates import left_on, open_part_by
+from disclosures.deadlines.notice_dates import date_if_sent, open_part_by
 from disclosures.deadlines.terms import Correction, Deadline, Facts, MassNotice, decision_deadline
 from disclosures.decisions.outcomes import is_decided_in_full
 from disclosures.kinds import RequestKind
@@ -17,7 +17,9 @@ from nerima_core.history.write_context import SYSTEM, Actor, current_write
 
 def policy_of(case: DisclosureRequest) -> TermPolicy:
     """期限の方針 of the day on which the request was received. Raises DomainError."""
-    return prefetches.once(case, "policy", lambda: TermPolicy.objects.of(RequestKind(case.kind), case.received_on))
+    return prefetches.cached_read(
+        case, "policy", lambda: TermPolicy.objects.of(RequestKind(case.kind), case.received_on)
+    )
 
 
 def prefetch_policies(cases: Sequence[DisclosureRequest]) -> None:
@@ -34,7 +36,7 @@ def deadline_of(case: DisclosureRequest, policy: TermPolicy | None = None, *, as
 
     `as_planned`: with an extension or a notice of 84条 that has not left. Raises DomainError, WrongTerm.
     """
-    day_of = getattr if as_planned else left_on
+    day_of = getattr if as_planned else date_if_sent
     mass_on = day_of(case, "mass_notified_on")
     mass = MassNotice(mass_on, case.rest_by) if mass_on and case.rest_by else None
     extensions = _earlier(case) + ([(day, case.extension_days)] if (day := day_of(case, "extended_on")) else [])
@@ -43,7 +45,7 @@ def deadline_of(case: DisclosureRequest, policy: TermPolicy | None = None, *, as
 
 def unextended_deadline_of(case: DisclosureRequest) -> Deadline:
     """The deadline as it stood before the latest extension, without a 補正 that was asked for after it."""
-    if (extended_on := left_on(case, "extended_on")) is None:
+    if (extended_on := date_if_sent(case, "extended_on")) is None:
         return deadline_of(case)
     corrections = [one for one in _corrections(case) if one.asked_on < extended_on]
     return decision_deadline(policy_of(case), _facts(case, corrections, _earlier(case)))
@@ -64,8 +66,8 @@ def _facts(
 
 
 def _corrections(case: DisclosureRequest) -> list[Correction]:
-    rows = prefetches.standing(case, "corrections") if case.pk else []
-    return [Correction(day, row.corrected_on) for row in rows if (day := left_on(row, "asked_on"))]
+    rows = prefetches.active_rows(case, "corrections") if case.pk else []
+    return [Correction(day, row.corrected_on) for row in rows if (day := date_if_sent(row, "asked_on"))]
 
 
 def received_under(policy: TermPolicy) -> Iterator[DisclosureRequest]:

@@ -5,7 +5,7 @@ from datetime import date
 from django.db import transaction
 
 from disclosures.cases.services.rows import WrongDay, locked, require_day
-from disclosures.deadlines.notice_dates import left_on
+from disclosures.deadlines.notice_dates import date_if_sent
 from disclosures.deadlines.services.deadlines import policy_of, recount
 from disclosures.deadlines.services.notice_dates import enter_term
 from disclosures.deadlines.terms import WrongExtensionDays
@@ -61,7 +61,7 @@ def extend_again(
     case = locked(case, actor, "extend_again")
     case.check_lock(lock)
     require_day(case, "再延長を通知した日", extended_on, on)
-    if (before := left_on(case, "extended_on")) is None:
+    if (before := date_if_sent(case, "extended_on")) is None:
         raise DomainError("通知済みの延長がありません。通知する前の延長は、「延長の編集」で日数を変更します。")
     if extended_on <= before:
         raise WrongDay(f"再延長は、先の延長を通知した日（{format_date(before)}）の翌日以後に通知します。")

@@ -12,7 +12,7 @@ from django.db.models import QuerySet
 from disclosures.cases import prefetches
 from disclosures.cases.services.entries import enter, write
 from disclosures.cases.services.rows import locked_row, require_day
-from disclosures.deadlines.notice_dates import TERMS, left_on
+from disclosures.deadlines.notice_dates import TERMS, date_if_sent
 from disclosures.deadlines.renewals import RENEWAL, is_renewable, renewals_of
 from disclosures.deadlines.services.deadlines import recount, save_recounted
 from disclosures.models import CaseNote, DisclosureRequest, Letter, LetterKind, RequestCorrection, ThirdParty
@@ -33,7 +33,7 @@ _ALREADY_TOLD: dict[str, str] = {
 }
 
 
-def set_left_on(letter: Letter, day: date | None, actor: Actor) -> None:
+def apply_sending_date(letter: Letter, day: date | None, actor: Actor) -> None:
     """Record that what the letter announces takes effect on `day`, and recalculate the deadline. None marks it unsent.
 
     The request must be locked. Raises WrongTerm or ValidationError.
@@ -113,7 +113,7 @@ def _may_replace_period(row: RequestCorrection, due_on: date) -> bool:
     """
     if row.due_on is None or due_on > row.due_on:
         return True
-    renewals = sum(renewals_of(stored) for stored in prefetches.standing(row.case, "corrections") if stored == row)
+    renewals = sum(renewals_of(stored) for stored in prefetches.active_rows(row.case, "corrections") if stored == row)
     if not renewals:
         return False
     is_told = row.is_notice_unsent is False or row.letters.sent().filter(extension_round=renewals).exists()
@@ -125,7 +125,7 @@ def enter_term(case: DisclosureRequest, kind: str, day: date, sends_later: bool,
 
     Raises DomainError if a letter that was already issued would contradict the change.
     """
-    has_left, since = left_on(case, TERMS[kind]) is not None, case.term_entered_on or day
+    has_left, since = date_if_sent(case, TERMS[kind]) is not None, case.term_entered_on or day
     setattr(case, TERMS[kind], day)
     case.is_notice_unsent = sends_later
     if sends_later or (is_new_end and case.term_entered_on):

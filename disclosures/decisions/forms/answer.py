@@ -189,7 +189,7 @@ class AnswerForm(TwoColumnForm):
         self.optional_notes[name] = note
 
     def _add_purpose(self, prefix: str) -> None:
-        if not _names_purpose(self.referral):
+        if not _requires_purpose(self.referral):
             return
         if not self.purposes:
             text = forms.CharField(label="利用目的", required=False)
@@ -257,7 +257,7 @@ class AnswerForm(TwoColumnForm):
         given = self.cleaned_data
         if self.is_draft or "is_held" in self.errors:
             return given
-        numbers = [number for number in self.part_numbers if self._is_meant(number)]
+        numbers = [number for number in self.part_numbers if self._is_document_used(number)]
         given["found"] = {}
         if given["is_held"] == "no":
             self._require("absent_reason")
@@ -269,7 +269,7 @@ class AnswerForm(TwoColumnForm):
                 "absent_reason",
                 "保有しているときは、空欄にしてください。一部がないことは、意見に入力します。",
             )
-        if len(numbers) > MOST_ROWS + len(prefetches.standing(self.referral.case, "documents")):
+        if len(numbers) > MOST_ROWS + len(prefetches.active_rows(self.referral.case, "documents")):
             self.add_error(None, f"一度に追加できる文書は、{MOST_ROWS}件までです。")
         for number in numbers or list(self.part_numbers)[:1]:
             given["found"][number] = self._found(number)
@@ -282,7 +282,7 @@ class AnswerForm(TwoColumnForm):
         prefixes = [_prefix(number, part) for part in self.part_numbers[number]]
         return [prefix for prefix in prefixes if self._has_any(prefix, ("part", "reason"))]
 
-    def _is_meant(self, number: int) -> bool:
+    def _is_document_used(self, number: int) -> bool:
         return self._has_any(_prefix(number), _ENTRIES) or bool(self._typed_parts(number))
 
     def _require(self, name: str) -> str:
@@ -402,12 +402,12 @@ def _count_field(label: str) -> forms.CharField:
     return forms.CharField(label=label, required=False, widget=forms.TextInput(attrs={"inputmode": "numeric"}))
 
 
-def _names_purpose(referral: Referral) -> bool:
+def _requires_purpose(referral: Referral) -> bool:
     return bool(referral.case.kind == RequestKind.DISCLOSURE and referral.case.regime == Regime.ACT)
 
 
 def _purposes_of(referral: Referral) -> list[RegisteredPurpose]:
-    if not _names_purpose(referral):
+    if not _requires_purpose(referral):
         return []
     return registered_purposes(referral.department, timezone.localdate())
 
@@ -421,7 +421,7 @@ def _purpose_choices(purposes: Iterable[RegisteredPurpose]) -> list[tuple[str, A
 
 
 def _documents_of(referral: Referral) -> list[Document]:
-    return [row for row in prefetches.standing(referral.case, "documents") if row.referral_id == referral.pk]
+    return [row for row in prefetches.active_rows(referral.case, "documents") if row.referral_id == referral.pk]
 
 
 def _attached_by_title(referral: Referral) -> dict[str, list[str]]:
@@ -429,7 +429,7 @@ def _attached_by_title(referral: Referral) -> dict[str, list[str]]:
     if not titles:
         return {}
     names: dict[str, list[str]] = {}
-    for original in prefetches.standing(referral.case, "originals"):
+    for original in prefetches.active_rows(referral.case, "originals"):
         if original.document_id in titles:
             names.setdefault(titles[original.document_id], []).append(original.opened("name"))
     return names

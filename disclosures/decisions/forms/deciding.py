@@ -15,7 +15,7 @@ from disclosures.decisions.outcomes import REASONED, SHOWING, WITHHOLDING, outco
 from disclosures.decisions.services.deciding import Particulars, Scope
 from disclosures.decisions.services.documents import PARTIAL_NEEDS_PARTS, grounds_of, parts_of, undecided_rows
 from disclosures.kinds import RequestKind
-from disclosures.letters.refusal_reasons import phrase_for, worded
+from disclosures.letters.refusal_reasons import phrase_for, reason_lines
 from disclosures.models import (
     DisclosureRequest,
     LetterKind,
@@ -187,7 +187,7 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
 
     def _shows_absent_part(self) -> bool:
         """The part that is not held is in view once it is typed, or when only some departments hold anything."""
-        answers = {referral.is_held for referral in prefetches.standing(self.case, "referrals")}
+        answers = {referral.is_held for referral in prefetches.active_rows(self.case, "referrals")}
         fields = [self[name] for name in ABSENT_FIELDS if name in self.fields]
         return any(field.value() or field.errors for field in fields) or answers >= {True, False}
 
@@ -226,7 +226,7 @@ class DecideRequestForm(ScopeForm, ConditionalForm):
         phrase = self.phrases.get(given.get("phrase", ""))
         reasons = [given["reason"]]
         if phrase:
-            reasons = worded(phrase_for(self.case, phrase.text), given["reason"], phrase.ground.article)
+            reasons = reason_lines(phrase_for(self.case, phrase.text), given["reason"], phrase.ground.article)
         absent = {name: given.get(name, "") for name in ABSENT_FIELDS}
         checked = given.get("checked_titles", ())
         return {

@@ -13,7 +13,7 @@ from disclosures.decisions.forms.withholding import GroundChoices
 from disclosures.decisions.services.documents import Found, Held, parts_of
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, Document
-from nerima_core.common.forms import grouping_stop_fault
+from nerima_core.common.forms import period_separator_error
 from nerima_core.common.row_fields import MOST_ROWS, Column, RowsFormField
 from nerima_core.web.forms import TwoColumnForm
 
@@ -38,7 +38,9 @@ class DocumentsForm(TwoColumnForm):
         self.case = case
         self.choices = GroundChoices(case)
         # Each department may name as many as a table takes, so the limit is on what one saving adds.
-        documents, parts = (len(prefetches.standing(case, name)) + MOST_ROWS for name in ("documents", "withholdings"))
+        documents, parts = (
+            len(prefetches.active_rows(case, name)) + MOST_ROWS for name in ("documents", "withholdings")
+        )
         media = _MEDIA if case.kind == RequestKind.DISCLOSURE else ()
         self.fields["documents"] = RowsFormField(
             label="対象文書",
@@ -62,7 +64,7 @@ class DocumentsForm(TwoColumnForm):
 
     def _help(self) -> str:
         words = ""
-        if len(prefetches.standing(self.case, "documents")) > 1:
+        if len(prefetches.active_rows(self.case, "documents")) > 1:
             words += "「文書の行」には、上の対象文書の行番号を入力します。"
         if self.choices.has_assembly:
             words += "議会の文書は、条文を選択せず、理由のみを入力します。"
@@ -126,7 +128,7 @@ class EditDocumentsForm(DocumentsForm):
 
 
 def _number(text: str, words: str, most: int) -> int:
-    if fault := grouping_stop_fault(text, f"「{words}」"):
+    if fault := period_separator_error(text, f"「{words}」"):
         raise ValidationError(fault)
     plain = unicodedata.normalize("NFKC", text).strip().removesuffix("枚")
     if not plain.isascii() or not plain.isdecimal() or not 1 <= int(plain[:9]) <= most:

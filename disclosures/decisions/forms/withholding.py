@@ -9,7 +9,7 @@ from django.core.exceptions import ValidationError
 from disclosures.cases.forms.parts import phrases_of
 from disclosures.cases.responsible_organs import ResponsibleOrgans
 from disclosures.decisions.services.documents import Held, grounds_of
-from disclosures.letters.refusal_reasons import phrase_for, worded
+from disclosures.letters.refusal_reasons import phrase_for, reason_lines
 from disclosures.models import DisclosureRequest
 from nerima_core.common.conditional_fields import MOST_FOLLOW_UPS
 from nerima_core.common.regime import Body
@@ -57,7 +57,7 @@ class GroundChoices:
         """
         hints = []
         for number, (key, phrase) in enumerate(self.phrases.items(), start=1):
-            *lines, last = worded(phrase_for(self.case, phrase.text), "")
+            *lines, last = reason_lines(phrase_for(self.case, phrase.text), "")
             if lines:
                 sentence = "".join(lines)
                 facts = last.replace(TO_FILL, "").strip()
@@ -75,7 +75,7 @@ class GroundChoices:
         phrase = self.phrases.get(chosen)
         ground = phrase.ground if phrase else self.grounds.get(chosen)
         if phrase and phrase_for(self.case, phrase.text) not in reason:
-            reason = "".join(worded(phrase_for(self.case, phrase.text), reason))
+            reason = "".join(reason_lines(phrase_for(self.case, phrase.text), reason))
         if not reason:
             raise ValidationError("「理由」を入力するか、文例を選択してください。")
         return Held(part, reason, ground)

@@ -16,7 +16,7 @@ from disclosures.cases.responsible_organs import Organ, ResponsibleOrgans
 from disclosures.cases.services.entries import drop_draft, enter, write
 from disclosures.cases.services.rows import locked, locked_row, require_day, settled_status
 from disclosures.cases.special_rules import EXCHANGE_RECORD_NOTE, is_barred
-from disclosures.deadlines.notice_dates import unsent_requests
+from disclosures.deadlines.notice_dates import unsent_notice_blockers
 from disclosures.deadlines.services.deadlines import save_recounted
 from disclosures.decisions import title_checks
 from disclosures.decisions.outcomes import (
@@ -107,15 +107,15 @@ class Particulars:
 
 def waits(case: DisclosureRequest, on: date) -> list[str]:
     """決定できない理由, a sentence each: 補正, proof of the person, departments and third parties still to answer."""
-    found = unsent_requests(case)
-    if any(not (row.corrected_on or row.is_notice_unsent) for row in prefetches.standing(case, "corrections")):
+    found = unsent_notice_blockers(case)
+    if any(not (row.corrected_on or row.is_notice_unsent) for row in prefetches.active_rows(case, "corrections")):
         found.append("補正が完了していません。")
     if missing := unproven(case):
         found.append(f"{'と、'.join(missing)}を確認した書類がありません。")
-    asked = [row for row in prefetches.standing(case, "referrals") if row.answered_on is None]
+    asked = [row for row in prefetches.active_rows(case, "referrals") if row.answered_on is None]
     if names := "、".join(row.department.name for row in asked):
         found.append(f"{names}の回答を待っています。")
-    hearings = prefetches.standing(case, "third_parties")
+    hearings = prefetches.active_rows(case, "third_parties")
     heard = [row.due_on for row in hearings if not (row.answered_on or row.is_notice_unsent)]
     if heard and max(heard) >= on:
         found.append(f"第三者の意見書を待っています（{format_date(max(heard))}まで）。")
@@ -124,8 +124,8 @@ def waits(case: DisclosureRequest, on: date) -> list[str]:
 
 def is_held_by_nobody(case: DisclosureRequest) -> bool:
     """Whether every department that was asked has said that it holds nothing, and no document was entered."""
-    answers = {row.is_held for row in prefetches.standing(case, "referrals")}
-    return answers == {False} and not prefetches.standing(case, "documents")
+    answers = {row.is_held for row in prefetches.active_rows(case, "referrals")}
+    return answers == {False} and not prefetches.active_rows(case, "documents")
 
 
 @transaction.atomic
@@ -166,7 +166,11 @@ def check_decision(
     on: date,
 ) -> list[Document]:
     """The documents that such a decision is about. Raises as `decide_request`, and writes nothing."""
-    if missing := unsent_requests(case, with_hearings=False) if kind == OutcomeKind.DISMISSED else waits(case, on):
+    if (
+        missing := unsent_notice_blockers(case, with_hearings=False)
+        if kind == OutcomeKind.DISMISSED
+        else waits(case, on)
+    ):
         raise DomainError(f"決定できません。{''.join(missing)}")
     require_day(case, "決定した日", decided_on, on)
     _check_kind(case, kind, reason)
@@ -419,7 +423,7 @@ def first_decidable_day(outcome: Outcome) -> date:
 
 
 def _hearing_ends(case: DisclosureRequest, kind: str, documents: Sequence[Document]) -> list[date]:
-    heard = prefetches.standing(case, "third_parties") if kind in SHOWING else []
+    heard = prefetches.active_rows(case, "third_parties") if kind in SHOWING else []
     hearings = [row for row in heard if row.basis and row.document in (None, *documents)]
     return [min(row.answered_on or date.max, row.due_on + timedelta(days=1)) for row in hearings]
 

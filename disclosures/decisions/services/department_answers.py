@@ -109,7 +109,7 @@ def _store(referral: Referral, uploads: Iterable[Upload], actor: Actor) -> list[
 
 
 def _reopened(file: KeptFile) -> Upload:
-    content = issued_pdfs.unsealed(StoredFile.objects.get(pk=file.pk))
+    content = issued_pdfs.decrypted_content(StoredFile.objects.get(pk=file.pk))
     return Upload(file.number, file.name, content, page_sizes(content, name=file.name))
 
 

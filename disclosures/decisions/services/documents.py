@@ -47,7 +47,7 @@ class Found:
 def grounds_of(case: DisclosureRequest) -> QuerySet:
     """応じない理由 for the kind, the regime and the day of the request; none under the ordinance."""
     rows = Ground.objects.as_of(case.received_on).filter(regime=case.regime, kind=case.kind)
-    return prefetches.once(case, "grounds", lambda: rows)  # a queryset keeps its rows
+    return prefetches.cached_read(case, "grounds", lambda: rows)  # a queryset keeps its rows
 
 
 def undecided(case: DisclosureRequest) -> QuerySet:
@@ -57,13 +57,13 @@ def undecided(case: DisclosureRequest) -> QuerySet:
 
 def undecided_rows(case: DisclosureRequest) -> list[Document]:
     """The same, of the rows that were prefetched or are previewed."""
-    return [one for one in prefetches.standing(case, "documents") if one.outcome_id is None]
+    return [one for one in prefetches.active_rows(case, "documents") if one.outcome_id is None]
 
 
 def parts_of(case: DisclosureRequest, documents: Iterable[Document]) -> list[Withholding]:
     """What is withheld of these documents, in their order."""
     places = {one.pk: place for place, one in enumerate(documents)}
-    rows = [one for one in prefetches.standing(case, "withholdings") if one.document_id in places]
+    rows = [one for one in prefetches.active_rows(case, "withholdings") if one.document_id in places]
     return sorted(rows, key=lambda one: (places[one.document_id], one.position))
 
 
@@ -75,7 +75,7 @@ def edit_documents(case: DisclosureRequest, *, found: Sequence[Found], lock: int
     """
     case = locked(case, actor, "edit_documents")
     case.check_lock(lock)
-    if appeal := searches.redeciding(case):
+    if appeal := searches.appeal_awaiting_redecision(case):
         with searches.revising_documents(appeal, actor, "edit_documents"):
             write_documents(case, found, searches.found_documents(appeal), actor, "edit_documents")
         return case.store_as(actor, action="edit_documents")
@@ -109,7 +109,7 @@ def write_documents(
             continue
         values = {"pages": one.pages, "colour_pages": one.colour_pages, "discs": one.discs}
         if row is None:
-            row = Document(case=case, referral=referral, position=following, **searches.ties(case))
+            row = Document(case=case, referral=referral, position=following, **searches.new_document_links(case))
             following += 1
         texts = {"title": one.title}
         if one.purpose is not None:
@@ -122,9 +122,9 @@ def preview_documents(case: DisclosureRequest, found: Sequence[Found]) -> Disclo
     """The request as `edit_documents` would leave it; nothing is written. Raises DomainError, ValidationError."""
     left, keys = undecided_rows(case), count(prefetches.UNSAVED, -1)
     _check_grounds(case, pairs := _paired(left, found), None)
-    stored, replaced = prefetches.every(case, "documents"), {one.pk for one in left}
+    stored, replaced = prefetches.all_rows(case, "documents"), {one.pk for one in left}
     documents = [one for one in stored if one.pk not in replaced]
-    parts = [one for one in prefetches.every(case, "withholdings") if one.document_id not in replaced]
+    parts = [one for one in prefetches.all_rows(case, "withholdings") if one.document_id not in replaced]
     positions = count(max((one.position for one in stored), default=0) + 1)
     for row, one in pairs:
         if one is not None:
@@ -143,7 +143,7 @@ def preview_documents(case: DisclosureRequest, found: Sequence[Found]) -> Disclo
 def _check_grounds(
     case: DisclosureRequest, pairs: Sequence[tuple[Document | None, Found | None]], referral: Referral | None
 ) -> None:
-    known, answers = set(grounds_of(case)), {one.pk: one for one in prefetches.every(case, "referrals")}
+    known, answers = set(grounds_of(case)), {one.pk: one for one in prefetches.all_rows(case, "referrals")}
     for row, one in pairs:
         answer = referral if row is None else answers.get(row.referral_id)
         is_outside = answer is not None and is_outside_the_act(case, answer.department)

@@ -100,8 +100,8 @@ def is_changeable(outcome: Outcome) -> bool:
     case = outcome.case
     if outcome.kind in DECIDED_APART or outcome.notified_on or case.lapsed_on or draft_of(case):
         return False
-    issued = [one for one in prefetches.every(case, "letters") if one.status == PaperStatus.ISSUED]
-    told = [one.told_on for one in prefetches.standing(case, "third_parties") if one.told_on]
+    issued = [one for one in prefetches.all_rows(case, "letters") if one.status == PaperStatus.ISSUED]
+    told = [one.told_on for one in prefetches.active_rows(case, "third_parties") if one.told_on]
     has_left = any(one.outcome_id == outcome.pk and one.stage != Status.CANCELLED for one in issued)
     return not has_left and max(told, default=date.min) < outcome.decided_on
 
@@ -137,7 +137,7 @@ def return_to_draft(outcome: Outcome, actor: Actor, reason: str) -> Outcome:
 
 def _scope_of(draft: Outcome) -> Scope:
     stored = draft.draft_scope
-    documents = [one for one in prefetches.every(draft.case, "documents") if one.pk in stored["documents"]]
+    documents = [one for one in prefetches.all_rows(draft.case, "documents") if one.pk in stored["documents"]]
     texts = {name: draft.opened(name) for name in Scope().texts}
     return Scope(documents, leaves_rest=stored["leaves_rest"], **texts)
 

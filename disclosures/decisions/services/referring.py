@@ -51,7 +51,7 @@ def refer_request(
         raise ValidationError({"departments": "照会する課を選択してください。"})
     answered = case.referrals.standing().exclude(answered_on=None) if under_revision(case) else []
     again = {row.department_id: row for row in answered}
-    if appeal := searches.redeciding(case):
+    if appeal := searches.appeal_awaiting_redecision(case):
         searches.require_own_departments(appeal, departments)
         awaited = searches.awaited_referrals(case)
         again = {row.department_id: row for row in case.referrals.standing() if row not in awaited}
@@ -115,7 +115,7 @@ def answer_referral(
         raise ValidationError({"documents": "保有している文書を、1件以上入力してください。"})
     case = referral.case
     decided = _decided_documents(referral)
-    with searches.revising_documents(searches.redeciding(case), actor, "answer_referral"):
+    with searches.revising_documents(searches.appeal_awaiting_redecision(case), actor, "answer_referral"):
         write_documents(case, found, referral.documents.standing(), actor, "answer_referral", referral)
     if _decided_documents(referral) != decided:
         message = (
@@ -143,7 +143,7 @@ def return_referral(referral: Referral, *, reason: str, due_on: date, on: date, 
     referral = locked_referral(referral, actor, "return_referral")
     if referral.answered_on is None:
         raise DomainError("この照会は未回答です。")
-    if not (under_revision(referral.case) or searches.redeciding(referral.case)):
+    if not (under_revision(referral.case) or searches.appeal_awaiting_redecision(referral.case)):
         _refuse_decided(referral)
     require_due(due_on, on)
     if not reason.strip():

@@ -11,7 +11,7 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from disclosures.appeals.current_decision import decision_in_force, documents_of, first_told_on, parts_after
+from disclosures.appeals.current_decision import decision_in_force, documents_of, first_notified_on, parts_after
 from disclosures.cases.services.closing import reopen_request
 from disclosures.cases.services.entries import drop_draft, write
 from disclosures.cases.services.rows import locked_row, require_day
@@ -60,7 +60,7 @@ def why_not_revisable(outcome: Outcome, revision: str = Revision.CHANGE) -> str:
     """Return a message saying why the decision cannot be revised in this way, or "" if it can."""
     if outcome.kind in (*ENDINGS, OutcomeKind.REVOKED) or outcome.is_replaced:
         return "見直しができるのは、現在効力のある決定だけです。"
-    if first_told_on(outcome) is None:
+    if first_notified_on(outcome) is None:
         return "通知していない決定です。誤りのときは、決定を取り消して入力し直してください。"
     if outcome.case.death_known_on is not None:
         return "本人が死亡したため、見直しはできません。"

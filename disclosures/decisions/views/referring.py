@@ -14,7 +14,7 @@ from django.views.decorators.http import require_GET
 
 from disclosures.appeals.current_decision import decision_in_force
 from disclosures.cases import prefetches
-from disclosures.cases.current_subject import present_subject
+from disclosures.cases.current_subject import current_subject_text
 from disclosures.cases.forms.parts import RemovalForm
 from disclosures.cases.views.answering import AsksByDayView, RequestFormView, find_open
 from disclosures.cases.views.number_columns import number_options
@@ -216,10 +216,10 @@ def _context(request: HttpRequest, referral: Referral) -> dict:
     return {
         "look_form": LookForm(auto_id="id_look_%s", initial={"purpose": "対象文書の検索"}) if identifies else None,
         "referral": referral,
-        "subject": present_subject(case) if reads and not case.erased_on else opened(case, "subject", reads=reads),
+        "subject": current_subject_text(case) if reads and not case.erased_on else opened(case, "subject", reads=reads),
         "information": opened(case, "information", reads=reads),
         "earlier_titles": _earlier_titles(referral) if reads else [],
-        "appeals": prefetches.standing(case, "appeals"),
+        "appeals": prefetches.active_rows(case, "appeals"),
         "texts": texts,
         "earlier_answers": [(answer, opened(answer, "opinion", reads=reads)) for answer in earlier_answers(referral)],
         "answered_documents": answered,

@@ -9,8 +9,8 @@ from django import forms
 from django.core.exceptions import ValidationError
 
 from disclosures.execution.copy_prices import Quantity, cost_of, price_lines, total_of
-from disclosures.execution.handover_plans import Plan
-from disclosures.execution.handovers import Disclosed
+from disclosures.execution.handover_plans import HandoverPlan
+from disclosures.execution.handovers import DisclosedDocument
 from disclosures.models import Method
 from disclosures.redaction.forms import PreparedCopyMixin
 
@@ -33,7 +33,7 @@ class DocumentsMixin(PreparedCopyMixin):
     counted_discs = _carried()
     priced = forms.IntegerField(min_value=0, widget=forms.HiddenInput)
     postage = _carried()
-    plan: Plan
+    plan: HandoverPlan
     leaves_some = False  # whether some due document is not preselected
 
     def offer_documents(self, method: str) -> None:
@@ -82,7 +82,7 @@ class DocumentsMixin(PreparedCopyMixin):
     def _quantity_of(self, key: str) -> Quantity:
         return self.plan.quantities[int(key)]
 
-    def _label(self, key: str, row: Disclosed) -> str:
+    def _label(self, key: str, row: DisclosedDocument) -> str:
         state = "閲覧済み" if row.methods else ""
         if row.is_copied:
             state = "交付済み"

@@ -7,7 +7,7 @@ from django.forms.boundfield import BoundField
 
 from disclosures.cases.forms.parts import RemovalForm, amount_box
 from disclosures.execution.forms.handover import early_day_field, method_field
-from disclosures.execution.handover_plans import Plan
+from disclosures.execution.handover_plans import HandoverPlan
 from disclosures.execution.payment_balances import is_self_paid
 from disclosures.models import AT_THE_COUNTER, Execution, Method, PaymentKind
 from nerima_core.common.explicit_answers import question
@@ -36,7 +36,7 @@ class ApplicationForm(TwoColumnForm):
     SECTIONS = (("一部の写しのみを求めるとき、単価の登録がないとき", ("copy_cost",)),)
     optional_notes = {"postage": "送付のときは必須"}
 
-    def __init__(self, *args: Any, plan: Plan, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, plan: HandoverPlan, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.plan = plan
         self.opens_all = plan.cost is None
@@ -67,7 +67,7 @@ class PaymentForm(TwoColumnForm):
     paid_on = date_field("受領した日")
     seen = forms.IntegerField(widget=forms.HiddenInput)
 
-    def __init__(self, *args: Any, plan: Plan, kind: PaymentKind, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, plan: HandoverPlan, kind: PaymentKind, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.kind = kind
         account = plan.account

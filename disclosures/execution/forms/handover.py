@@ -13,7 +13,7 @@ from disclosures.appeals.stays import is_contested
 from disclosures.cases.forms.parts import amount_box
 from disclosures.execution.copy_prices import Quantity
 from disclosures.execution.forms.documents import DocumentsMixin
-from disclosures.execution.handover_plans import Plan
+from disclosures.execution.handover_plans import HandoverPlan
 from disclosures.execution.services.executing import CONTESTED, EXECUTION_FIELDS, NEEDS_IDENTITY
 from disclosures.models import AT_THE_COUNTER, IdentityProof, Method, Outcome, PaymentKind
 from disclosures.redaction.check_forms import RedactionForm
@@ -97,7 +97,7 @@ class ExecuteDisclosureForm(DocumentsMixin, RedactionForm, TwoColumnForm):
         self, *args: Any, outcome: Outcome, on: date, actor: User | None = None, method: str = "", **kwargs: Any
     ) -> None:
         super().__init__(*args, **kwargs)
-        self.plan = Plan(outcome, on)
+        self.plan = HandoverPlan(outcome, on)
         method = method or self.plan.method
         self.offer_copies(outcome, actor)
         self.offer_documents(method)
@@ -206,7 +206,7 @@ class ExecuteDisclosureForm(DocumentsMixin, RedactionForm, TwoColumnForm):
             raise ValidationError(str(refusal)) from refusal
         self.data = cast(QueryDict, self.data).copy()
         self.data["examined"] = signing.dumps(copy.digest, salt=self._salt)
-        self._tell_examined()
+        self._show_examined_note()
         return copy
 
     def _examined_before(self) -> FitCopy | None:
@@ -214,10 +214,10 @@ class ExecuteDisclosureForm(DocumentsMixin, RedactionForm, TwoColumnForm):
             copy = FitCopy(signing.loads(self.data.get("examined", ""), salt=self._salt))
         except signing.BadSignature:
             return None
-        self._tell_examined()
+        self._show_examined_note()
         return copy
 
-    def _tell_examined(self) -> None:
+    def _show_examined_note(self) -> None:
         self["file"].help_text = "検査済みのPDFがあります。差し替える場合のみ選択してください。"
 
     def clean(self) -> dict[str, Any]:

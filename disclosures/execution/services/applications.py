@@ -7,7 +7,7 @@ from django.db import transaction
 
 from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import locked_row, require_day
-from disclosures.execution.handover_plans import Plan
+from disclosures.execution.handover_plans import HandoverPlan
 from disclosures.execution.services.executing import LateApplication, earliest
 from disclosures.models import AT_THE_COUNTER, Application, Method, Outcome
 from nerima_core.common.wareki import format_date
@@ -33,7 +33,7 @@ def record_application(
     Values that the chosen method does not need are discarded.
     """
     outcome = locked_row(outcome, actor, "record_application")
-    plan = Plan(outcome, on)
+    plan = HandoverPlan(outcome, on)
     if not plan.is_offered:
         raise DomainError("申出は、開示する決定を通知した後に、現在効力のある決定について登録してください。")
     require_day(outcome.case, "申出のあった日", applied_on, on)
@@ -60,7 +60,7 @@ def record_application(
     return application
 
 
-def _check_days(plan: Plan, applied_on: date, wished_on: date | None) -> None:
+def _check_days(plan: HandoverPlan, applied_on: date, wished_on: date | None) -> None:
     if applied_on < plan.told_on:
         message = f"申出のあった日が、決定を通知した日（{format_date(plan.told_on)}）より前です。"
         raise ValidationError({"applied_on": message})

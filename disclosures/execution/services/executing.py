@@ -8,9 +8,9 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Q
 
-from disclosures.appeals.current_decision import Decision, decision_in_force, first_told_on
+from disclosures.appeals.current_decision import Decision, decision_in_force, first_notified_on
 from disclosures.appeals.effective_dates import why_ineffective
-from disclosures.appeals.notices import ThirdPartyPeriod, awaits_decision, wait_of
+from disclosures.appeals.notices import ThirdPartyPeriod, awaits_decision, third_party_period
 from disclosures.appeals.rules import parties_of, rulings_on
 from disclosures.appeals.stays import is_contested, last_day_to_apply, stays_of, third_party_appeals
 from disclosures.cases.services.entries import write
@@ -18,13 +18,13 @@ from disclosures.cases.services.rows import locked_row, require_day
 from disclosures.deadlines.services.deadlines import policy_of
 from disclosures.deadlines.terms import execution_earliest
 from disclosures.decisions.outcomes import wait_runs_from
-from disclosures.execution.handovers import Disclosed, disclosed_by, parts_key, present_application
+from disclosures.execution.handovers import DisclosedDocument, current_application, disclosed_by, parts_key
 from disclosures.execution.services.settlements import pay_rest, settle
 from disclosures.execution.services.third_parties import is_told, opponents
 from disclosures.letters.notified_values import announced_days
 from disclosures.models import AT_THE_COUNTER, AppealParty, Document, Execution, Handover, Method, Outcome
 from disclosures.redaction.copies import FitCopy
-from disclosures.redaction.handover import leaving, require_checked
+from disclosures.redaction.handover import copies_to_hand_over, require_checked
 from nerima_core.common.request_cache import request_cache_scope
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
@@ -78,7 +78,7 @@ def execute_disclosure(
     require_checked(outcome)
     _check_contest(outcome, despite_appeal)
     _check_application(outcome, values["applied_on"], values["executed_on"], is_late_excused=is_late_excused)
-    copies, digest = leaving(outcome, copy, documents)
+    copies, digest = copies_to_hand_over(outcome, copy, documents)
     of_document = {made.document: made for made in copies}
     chosen = _chosen(outcome, documents)
     _check_returns(outcome, chosen, values["executed_on"])
@@ -92,7 +92,7 @@ def execute_disclosure(
     again = "、".join(one.name for one in chosen if one.is_copied)
     if again and not is_repeated and values["method"] != Method.READING:
         raise DomainError(f"{again}は交付済みです。選択を外すか、「再度交付する」にチェックを入れてください。")
-    application = present_application(outcome)
+    application = current_application(outcome)
     if application and application.applied_on <= values["executed_on"]:
         given["application"] = application
     texts = {"tracking_number": tracking_number}
@@ -111,7 +111,7 @@ def execute_disclosure(
     return row
 
 
-def _chosen(outcome: Outcome, documents: Sequence[Document]) -> list[Disclosed]:
+def _chosen(outcome: Outcome, documents: Sequence[Document]) -> list[DisclosedDocument]:
     disclosed = disclosed_by(outcome)
     chosen = [row for row in disclosed if row.document in documents]
     if len(chosen) != len(set(documents)):
@@ -137,7 +137,7 @@ def _check_delivery(values: Mapping[str, Any], *, is_posted: bool) -> None:
         raise ValidationError({"way": "送付の方法と追跡番号は、写しの送付の場合のみ入力します。"})
 
 
-def _check_examined(chosen: Sequence[Disclosed], values: Mapping[str, Any], approved: int, digest: str) -> None:
+def _check_examined(chosen: Sequence[DisclosedDocument], values: Mapping[str, Any], approved: int, digest: str) -> None:
     papers = [row for row in chosen if not _is_recording(row.document, values.get("discs"))]
     has_paper = bool(papers) if chosen else bool(values.get("sheets")) or not values.get("discs")
     if has_paper and not digest:
@@ -151,7 +151,7 @@ def _is_recording(document: Document, discs: int | None) -> bool:
     return bool(document.discs or discs) and not (document.pages or document.originals.standing().exists())
 
 
-def _check_returns(outcome: Outcome, chosen: Sequence[Disclosed], executed_on: date) -> None:
+def _check_returns(outcome: Outcome, chosen: Sequence[DisclosedDocument], executed_on: date) -> None:
     if chosen and not any(row.is_returned for row in chosen):
         return
     if posting := outcome.executions.standing().filter(returned_on__gt=executed_on).last():
@@ -182,7 +182,7 @@ def _overruled(outcome: Outcome) -> list[tuple[AppealParty, ThirdPartyPeriod]]:
     """The third parties against whom a ruling on this decision discloses, or the decision after it."""
     inherited = [one for one in third_party_appeals(outcome) if one.ruled_on and one.outcome_id != outcome.pk]
     parties = [party for appeal in (*rulings_on(outcome), *inherited) for party in parties_of(appeal)]
-    return [(party, wait) for party in parties if (wait := wait_of(party))]
+    return [(party, wait) for party in parties if (wait := third_party_period(party))]
 
 
 def _check_requester(outcome: Outcome, executed_on: date) -> None:
@@ -218,7 +218,7 @@ def _check_decision(outcome: Outcome, executed_on: date, on: date) -> None:
         raise DomainError("裁決に基づく決定は、決裁前の案です。通知書の決裁の後に実施してください。")
     if not decision.discloses:
         raise DomainError("開示しない決定には、実施はありません。")
-    if (told_on := first_told_on(outcome)) is None:
+    if (told_on := first_notified_on(outcome)) is None:
         raise DomainError("決定を通知した日が未登録です。通知の後に実施してください。")
     require_day(outcome.case, "実施した日", executed_on, on)
     if executed_on < told_on:

@@ -5,10 +5,10 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from disclosures.appeals.current_decision import decision_in_force, first_told_on
+from disclosures.appeals.current_decision import decision_in_force, first_notified_on
 from disclosures.cases.services.entries import take_back, write
 from disclosures.cases.services.rows import locked_row, require_day
-from disclosures.execution.handover_plans import Plan
+from disclosures.execution.handover_plans import HandoverPlan
 from disclosures.execution.payment_balances import Account, is_self_paid
 from disclosures.execution.receipts import receipt_values
 from disclosures.execution.services.settlements import settle
@@ -46,7 +46,7 @@ def record_payment(
             raise ValidationError({"amount": f"還付できるのは、実施に充てていない{account.refundable:,}円までです。"})
         if paid_on < min(row.paid_on for row in account.payments if row.kind == PaymentKind.RECEIVED):
             raise ValidationError({"paid_on": "還付した日が、費用の受領日より前です。"})
-    elif not (account.owed or (decision_in_force(outcome).discloses and first_told_on(outcome))):
+    elif not (account.owed or (decision_in_force(outcome).discloses and first_notified_on(outcome))):
         raise DomainError(f"費用の{label}は、開示する決定を通知した後に登録してください。")
     require_day(outcome.case, f"{label}した日", paid_on, on)
     values = {"outcome": outcome, "kind": kind, "amount": amount, "paid_on": paid_on}
@@ -65,7 +65,7 @@ def tell_cost(outcome: Outcome, *, on: date, actor: Actor, seen: str) -> Outcome
     of date.
     """
     outcome = locked_row(outcome, actor, "tell_cost")
-    plan = Plan(outcome, on)
+    plan = HandoverPlan(outcome, on)
     if not (plan.is_offered and plan.unpaid):
         raise DomainError("お知らせする額がありません。額が未定のときは、申出の登録で費用を入力してください。")
     if seen != str(plan.cost):

@@ -5,7 +5,7 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from disclosures.appeals.services.parties import list_parties
+from disclosures.appeals.services.parties import sync_parties
 from disclosures.cases import prefetches
 from disclosures.cases.services.entries import enter, write
 from disclosures.cases.services.rows import locked, locked_row, require_day
@@ -59,7 +59,7 @@ def answer_third_party(
     values = {"answered_on": answered_on, "opposes": opposes}
     write(row, actor, "answer_third_party", values, {"opinion": opinion})
     for appeal in row.case.appeals.standing().filter(ruled_on=None):
-        list_parties(appeal, actor, "answer_third_party")
+        sync_parties(appeal, actor, "answer_third_party")
     return row
 
 
@@ -101,4 +101,6 @@ def is_told(third_party: ThirdParty, outcome: Outcome) -> bool:
 
 def opponents(outcome: Outcome) -> list[ThirdParty]:
     """反対した第三者 whose data the decision shows."""
-    return [row for row in prefetches.standing(outcome.case, "third_parties") if row.opposes and concerns(row, outcome)]
+    return [
+        row for row in prefetches.active_rows(outcome.case, "third_parties") if row.opposes and concerns(row, outcome)
+    ]

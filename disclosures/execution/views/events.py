@@ -11,7 +11,7 @@ from disclosures.cases.views.closing import ClosingMixin
 from disclosures.cases.views.rows import RemovalView, RowFormView
 from disclosures.execution.copy_prices import handed_quantity
 from disclosures.execution.forms.events import ApplicationForm, PaymentForm, TellCostForm
-from disclosures.execution.handover_plans import Plan
+from disclosures.execution.handover_plans import HandoverPlan
 from disclosures.execution.services import applications, payments, returns
 from disclosures.execution.services.executing import LateApplication
 from disclosures.models import Letter, PaymentKind
@@ -30,7 +30,7 @@ class RecordApplicationView(RowFormView):
     error_fields = {LateApplication: "is_late_excused"}
 
     def form_options(self) -> dict[str, object]:
-        return {"plan": Plan(self.object, self.today)}
+        return {"plan": HandoverPlan(self.object, self.today)}
 
 
 class RemoveApplicationView(RemovalView):
@@ -48,13 +48,13 @@ class TellCostView(RowFormView):
     rows = "outcomes"
 
     def get_own_versions(self) -> dict[str, str]:
-        return {"seen": str(Plan(self.object, self.today).cost)}
+        return {"seen": str(HandoverPlan(self.object, self.today).cost)}
 
     def get_initial(self) -> dict[str, str]:
         return self.get_own_versions()
 
     def get_explanation(self) -> str:
-        unpaid = Plan(self.object, self.today).unpaid
+        unpaid = HandoverPlan(self.object, self.today).unpaid
         return f"納付する額は、{unpaid:,}円です。" if unpaid else ""
 
 
@@ -74,7 +74,7 @@ class RecordPaymentView(ClosingMixin, RowFormView):
         super().prepare()
 
     def form_options(self) -> dict[str, object]:
-        return {"plan": Plan(self.object, self.today), "kind": self.kind}
+        return {"plan": HandoverPlan(self.object, self.today), "kind": self.kind}
 
     def ends_request(self, form: object) -> bool:
         return lacks_only_money(self.subject, self.today)
@@ -96,7 +96,7 @@ class RecordRequestReturnView(CaseReturnView, RequestFormView):
         return dispatch.title.removeprefix(self.object.number).strip()
 
     def get_postings(self) -> Iterator[Posting]:
-        for execution in filter(returns.is_posted, prefetches.standing(self.object, "executions")):
+        for execution in filter(returns.is_posted, prefetches.active_rows(self.object, "executions")):
             name = f"開示した文書の写し　{handed_quantity(execution)}".strip()
             yield Posting(
                 f"copies-{execution.pk}", name, execution.executed_on, partial(returns.record_copy_return, execution)

@@ -6,7 +6,7 @@ from django.utils import timezone
 from django.views.decorators.http import require_GET
 
 from disclosures.cases.views.answering import find_request, row_of
-from disclosures.execution.handover_plans import Plan
+from disclosures.execution.handover_plans import HandoverPlan
 from disclosures.execution.sheets import NOTICE, RECEIPT
 from disclosures.models import Outcome, Payment, PaymentKind
 from disclosures.requesters.services.people import look_at_requester
@@ -21,7 +21,7 @@ from nerima_core.web.sheets import sheet_pdf
 def print_cost_notice(request: SignedInRequest, pk: int, row: int) -> HttpResponse:
     case = find_request(request, "print_cost_notice", pk)
     outcome = row_of(case.outcomes.standing(), row)
-    plan = Plan(outcome, timezone.localdate())
+    plan = HandoverPlan(outcome, timezone.localdate())
     is_enclosed = plan.letter is not None and plan.decision.discloses and not case.lapsed_on
     if not ((plan.is_offered or is_enclosed) and plan.unpaid):
         messages.error(request, "お知らせする額がありません。額が未定のときは、申出の登録で費用を入力してください。")

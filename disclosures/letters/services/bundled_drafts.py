@@ -11,7 +11,7 @@ from disclosures.appeals.services.redecisions import plan_decision
 from disclosures.letters import drafting, redraft_merge
 from disclosures.letters.drafting import Words
 from disclosures.letters.services.drafts import draft_letter, locked_draft, move_day
-from disclosures.letters.services.encrypted_texts import decrypt_letter, seal_words
+from disclosures.letters.services.encrypted_texts import decrypt_letter, encrypt_letter
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import Appeal, Letter, LetterKind
 from disclosures.requesters.services.people import person_of
@@ -28,7 +28,7 @@ def draft_companions(letter: Letter, *, actor: Actor) -> list[Letter]:
     Raises the same errors as `draft_letter`.
     """
     letter = locked_draft(letter, actor, "draft_letter")
-    if letter.appeal and letter.kind in approval_bundles.COMPANIONS and approval_bundles.is_ahead(letter):
+    if letter.appeal and letter.kind in approval_bundles.COMPANIONS and approval_bundles.is_drafted_ahead(letter):
         if letter.kind == LetterKind.RULING and not letter.appeal.new_kind:
             plan_decision(letter.appeal, actor)
         wanted = (approval_bundles.COMPANIONS[letter.kind], letter.appeal, letter.organ)
@@ -45,7 +45,7 @@ def companions_dated(lead: Letter, actor: Actor, action: str) -> Iterator[None]:
 
     The drafts keep their approval.
     """
-    drafts = approval_bundles.drafts_beside(lead, approval_bundles.COMPANIONS[lead.kind])
+    drafts = approval_bundles.sibling_drafts(lead, approval_bundles.COMPANIONS[lead.kind])
     drafted_before = {draft.pk: _drafted(draft) for draft in drafts}
     yield
     for letter in Letter.objects.filter(pk__in=drafted_before, status=PaperStatus.DRAFT):
@@ -53,8 +53,8 @@ def companions_dated(lead: Letter, actor: Actor, action: str) -> Iterator[None]:
             words = decrypt_letter(letter)
             redraft_merge.replace_lines(words, drafted_before[letter.pk], _drafted(letter))
             with approvals.kept(Letter.PAPER_KIND, letter, actor=actor, action=action):
-                _name_day(letter, letter.appeal, words)
-                seal_words(letter, words)
+                _fill_in_day(letter, letter.appeal, words)
+                encrypt_letter(letter, words)
                 letter.store_as(actor, action=action, lock=letter.lock + 1)
 
 
@@ -64,7 +64,7 @@ def _drafted(letter: Letter) -> Words:
     return words | {"sections": [section for section in words["sections"] if not section["columns"]]}
 
 
-def _name_day(letter: Letter, appeal: Appeal, words: Words) -> None:
+def _fill_in_day(letter: Letter, appeal: Appeal, words: Words) -> None:
     """Replace the stand-in for the ruling or consultation date with the real date, in a draft's text and snapshot.
 
     This also covers lines that the writer has reworded.

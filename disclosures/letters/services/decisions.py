@@ -21,7 +21,7 @@ from disclosures.decisions.services.drafts import is_changeable, make_decision, 
 from disclosures.letters import drafting, redraft_merge
 from disclosures.letters.services.bundled_drafts import companions_dated
 from disclosures.letters.services.drafts import compose, date_for_issue, move_day
-from disclosures.letters.services.encrypted_texts import decrypt_letter, seal_words
+from disclosures.letters.services.encrypted_texts import decrypt_letter, encrypt_letter
 from disclosures.letters.subjects import letter_of
 from disclosures.models import Appeal, Letter, LetterKind, Outcome, OutcomeKind
 from disclosures.requesters.services.people import look_at_requester, person_of
@@ -45,7 +45,7 @@ def compose_notice(draft: Outcome, person: Mapping[str, str], on: date) -> Lette
     words = compose(letter, person)
     if stored:
         redraft_merge.carry_over(decrypt_letter(stored), words, letter.paper_day)
-    seal_words(letter, words)
+    encrypt_letter(letter, words)
     return letter
 
 
@@ -90,7 +90,7 @@ def _redrafted(appeal: Appeal, kind: LetterKind, actor: Actor) -> Appeal:
         letter.case, letter.appeal = appeal.case, appeal
         words = compose(letter, look_at_requester(appeal.case, purpose=f"{kind.label}の作成", actor=actor))
         redraft_merge.carry_over(decrypt_letter(letter), words, letter.paper_day)
-        seal_words(letter, words)
+        encrypt_letter(letter, words)
         if letter.stage in SUBMITTED:  # a returned letter keeps that state and its comment
             approvals.void(Letter.PAPER_KIND, letter, actor=actor, action="edit_letter")
         letter.store_as(actor, action="edit_letter", lock=letter.lock + 1)
@@ -161,7 +161,7 @@ def _rule_with(letter: Letter, appeal: Appeal, day: date | None, actor: Actor, *
     if fact := words[redraft_merge.FACTS].get("ruled_on"):
         fact[1] = ruling_day(appeal)
     move_day(letter, words, max(day or date.min, letter.paper_day))
-    seal_words(letter, words)
+    encrypt_letter(letter, words)
     letter.store_as(actor, action=RULING_DATING, lock=letter.lock + 1)
 
 
@@ -204,7 +204,7 @@ def decide_with(letter: Letter, day: date, on: date, actor: Actor, *, follows_ap
     if not letter.appeal and (fact := words.get(redraft_merge.FACTS, {}).get("decided_on")):
         fact[1] = format_date(day)
     date_for_issue(letter, words, max(day, letter.paper_day))
-    seal_words(letter, words)
+    encrypt_letter(letter, words)
     letter.lock += 1
     letter.save_as(actor, action=DATING)
 

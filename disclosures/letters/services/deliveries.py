@@ -19,16 +19,16 @@ from disclosures.cases.services.closing import reopen_request
 from disclosures.cases.services.entries import write
 from disclosures.cases.services.rows import require
 from disclosures.deadlines.notice_dates import ACTS, TERMS, is_of_earlier_term
-from disclosures.deadlines.services.notice_dates import set_left_on
+from disclosures.deadlines.services.notice_dates import apply_sending_date
 from disclosures.deadlines.terms import WrongTerm
 from disclosures.decisions.services.deciding import follow_notice, notify_outcome, require_notifiable
 from disclosures.execution.services.recipients import require_remedied, tell_recipient
 from disclosures.execution.services.third_parties import require_shown, tell_third_party
 from disclosures.letters import sending_effects
-from disclosures.letters.notified_values import told_by
+from disclosures.letters.notified_values import notified_values_of
 from disclosures.letters.services.bundled_drafts import companions_dated
 from disclosures.letters.services.encrypted_texts import decrypt_letter
-from disclosures.letters.services.errors import NothingToTell, refuse_barred
+from disclosures.letters.services.errors import NothingToNotify, refuse_barred
 from disclosures.letters.subjects import ABOUT
 from disclosures.models import (
     Appeal,
@@ -54,31 +54,31 @@ _STEPS = {
 def follow_sending(letter: Letter, before: date | None, now: date | None, on: date, actor: Actor) -> None:
     """Update the request's notification date after a letter's sending date changed from `before` to `now`.
 
-    None means unsent. A notification date that a user entered separately is left alone. Raises NothingToTell,
+    None means unsent. A notification date that a user entered separately is left alone. Raises NothingToNotify,
     ValidationError, or the errors of the service that records the notification.
     """
     if is_of_earlier_term(letter.case, letter) or any(
         row.is_removed for name in ABOUT if (row := getattr(letter, name))
     ):
         if before is None:
-            raise NothingToTell
+            raise NothingToNotify
         return
     _require_sendable(letter, before, now)
-    if not (sending_effects.sets_day(letter) or letter.follows_ruling):
+    if not (sending_effects.sets_notified_day(letter) or letter.follows_ruling):
         return
-    was, day = sending_effects.told_days(letter, before, now)
+    was, day = sending_effects.notified_days(letter, before, now)
     registered = was if letter.follows_ruling else sending_effects.registered_day(letter)
     if day == registered or registered not in (None, was):
         return
     if registered is not None:
-        _require_unused(letter, registered, day)
+        _require_no_dependent_step(letter, registered, day)
     if letter.follows_ruling:  # disclosures.appeals.current_decision reads the letters themselves
         return
-    row, name = sending_effects.told_field(letter)
+    row, name = sending_effects.notified_day_field(letter)
     if letter.kind in ACTS:
-        set_left_on(letter, day, actor)
+        apply_sending_date(letter, day, actor)
     elif registered is None and day is not None:
-        take_step(letter, day, on, actor)
+        record_letter_notification(letter, day, on, actor)
     else:
         write(row, actor, "record_sending", {name: day}, {})
         follow_notice(letter.case, actor, "record_sending")
@@ -97,9 +97,9 @@ def follow_return(letter: Letter, sent_on: date, on: date, actor: Actor) -> None
         follow_sending(letter, sent_on, None, on, actor)
 
 
-def require_step(letter: Letter, day: date, on: date, actor: Actor) -> None:
+def require_recordable_notification(letter: Letter, day: date, on: date, actor: Actor) -> None:
     """Raise the error that recording the letter's notification on `day` would raise, without writing anything."""
-    told, name = sending_effects.told_field(letter)
+    told, name = sending_effects.notified_day_field(letter)
     row = prefetches.copied(cast(Outcome | ThirdParty | Appeal | AppealParty | RecipientNotice, told), letter.case)
     require(actor, _STEPS[type(row)], letter.case, letter.case)
     if isinstance(row, ThirdParty):
@@ -116,9 +116,9 @@ def require_step(letter: Letter, day: date, on: date, actor: Actor) -> None:
     row.full_clean()
 
 
-def take_step(letter: Letter, day: date, on: date, actor: Actor) -> None:
+def record_letter_notification(letter: Letter, day: date, on: date, actor: Actor) -> None:
     """Record in the request that the letter's content was notified on `day`."""
-    row, name = sending_effects.told_field(letter)
+    row, name = sending_effects.notified_day_field(letter)
     if isinstance(row, ThirdParty):
         tell_third_party(row, told_on=day, on=on, actor=actor, outcome=letter.outcome)
     elif isinstance(row, Outcome):
@@ -133,7 +133,7 @@ def take_step(letter: Letter, day: date, on: date, actor: Actor) -> None:
     elif isinstance(row, AppealParty):
         row = notify_party(row, days={name: day}, on=on, actor=actor)
         if letter.kind == LetterKind.DEFENCE:
-            write(row, actor, "notify_party", {"reply_by": told_by(letter).rebut_by}, {})
+            write(row, actor, "notify_party", {"reply_by": notified_values_of(letter).rebut_by}, {})
 
 
 def _require_sendable(letter: Letter, before: date | None, now: date | None) -> None:
@@ -145,7 +145,7 @@ def _require_sendable(letter: Letter, before: date | None, now: date | None) -> 
         sending_effects.require_timely(letter, decrypt_letter(letter), now)
 
 
-def _require_unused(letter: Letter, was: date, day: date | None) -> None:
+def _require_no_dependent_step(letter: Letter, was: date, day: date | None) -> None:
     """Raise ValidationError if a later step prevents moving the notification date from `was` to `day`
     (None clears it).
     """

@@ -22,9 +22,9 @@ from disclosures.letters import (
 from disclosures.letters.drafting import Words, counted_from
 from disclosures.letters.facts import last_day_to_apply_on
 from disclosures.letters.named_blanks import NAMED
-from disclosures.letters.notified_values import told_in
-from disclosures.letters.services.encrypted_texts import decrypt_letter, seal_words
-from disclosures.letters.services.errors import NothingToTell, refuse_barred
+from disclosures.letters.notified_values import notified_values_in
+from disclosures.letters.services.encrypted_texts import decrypt_letter, encrypt_letter
+from disclosures.letters.services.errors import NothingToNotify, refuse_barred
 from disclosures.letters.subjects import ABOUT, Subject, subjects_of
 from disclosures.models import DisclosureRequest, Letter
 from disclosures.requesters.services.people import look_at_requester
@@ -33,13 +33,13 @@ from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.models import UNDELIVERED, Dispatch
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services import approvals, issuance
-from nerima_core.dispatches.services.after_issue import correct_dispatch, correction_sentence, note_correction
+from nerima_core.dispatches.services.after_issue import correct_dispatch, correction_sentence, link_correction
 from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import Actor
 from nerima_core.organization.municipality import signature
 
 # The parts of a letter that a user may edit besides its sections.
-HEAD = ("to_postcode", "to_address", "to_name", "issuer", "lead")
+HEADER_FIELDS = ("to_postcode", "to_address", "to_name", "issuer", "lead")
 
 
 @transaction.atomic
@@ -47,31 +47,31 @@ def draft_letter(case: DisclosureRequest, *, about: str, paper_day: date, actor:
     """Create a draft letter (通知書等の下書き) for the Subject whose key is `about`, or return the existing draft.
 
     If an earlier letter came back undelivered, the new draft replaces it.
-    Raises NothingToTell, DomainError, WrongDay, NoLayout or ValidationError.
+    Raises NothingToNotify, DomainError, WrongDay, NoLayout or ValidationError.
     """
     case = locked(case, actor, "draft_letter")
     subject = _subject(case, about)
-    if (there := _standing_draft(case, subject)) is not None:
+    if (there := _existing_draft(case, subject)) is not None:
         return there
     if paper_day < case.received_on:
         require_day(case, "書類の日付", paper_day, paper_day)
-    if old := _returned(case, subject):
+    if old := _undelivered_letter(case, subject):
         dispatch = Dispatch.objects.of(Letter.PAPER_KIND, old.pk)[0]
         return correct_dispatch(dispatch, on=max(paper_day, dispatch.returned_days[-1][1]), actor=actor)
     letter, words = _new_letter(case, subject, paper_day, _look(case, subject, actor))
-    seal_words(letter, words)
+    encrypt_letter(letter, words)
     return letter.store_as(actor, action="draft_letter")
 
 
 def preview_letter(case: DisclosureRequest, about: str, person: Mapping[str, str], on: date) -> Letter:
     """Return the letter that `draft_letter` would create on the date `on`, unsaved. Raises the same errors."""
     subject = _subject(case, about)
-    if old := _returned(case, subject):
+    if old := _undelivered_letter(case, subject):
         return _correction(
             old, subject, correction_sentence(Dispatch.objects.of(Letter.PAPER_KIND, old.pk)[0]), on, person
         )
     letter, words = _new_letter(case, subject, on, person)
-    seal_words(letter, words)
+    encrypt_letter(letter, words)
     return letter
 
 
@@ -80,33 +80,33 @@ def redraft_letter(letter: Letter, *, actor: Actor) -> Letter:
     """Replace a draft letter with a new one generated from the current facts and layout (通知書等の再作成).
 
     The old draft is dropped but stays readable. Its number, date and edits are carried over
-    (disclosures.letters.redraft_merge). Raises NoLongerDraft, NothingToTell, DomainError or NoLayout.
+    (disclosures.letters.redraft_merge). Raises NoLongerDraft, NothingToNotify, DomainError or NoLayout.
     """
     old = locked_draft(letter, actor, "redraft_letter")
     subjects = [one for one in subjects_of(old.case) if one.is_told_by(old)]
     if not subjects:
-        raise NothingToTell
+        raise NothingToNotify
     subject = next((one for one in subjects if one.organ == old.organ), subjects[0])
     replaced = sending_effects.replaced_by(old)
     approvals.void(Letter.PAPER_KIND, old, actor=actor, action="redraft_letter")
     issuance.drop(old, actor=actor, action="redraft_letter")
-    if (there := _standing_draft(old.case, subject)) is not None:
+    if (there := _existing_draft(old.case, subject)) is not None:
         return there
     typed = decrypt_letter(old)
     if keeps_periods := replaced is not None and not replaced.is_returned:
-        fact_snapshots.keep_periods(typed, replaced.paper_day)
+        fact_snapshots.pin_period_start(typed, replaced.paper_day)
     new, words = _new_letter(old.case, subject, counted_from(old, typed), _look(old.case, subject, actor))
     if keeps_periods:
-        fact_snapshots.keep_periods(words, new.paper_day)
+        fact_snapshots.pin_period_start(words, new.paper_day)
         move_day(new, words, old.paper_day)
     redraft_merge.carry_over(typed, words, new.paper_day)
     if replaced is not None and replaced.citation not in words["lead"]:
         words["lead"] = f"{correction_sentence(replaced)}\n{words['lead']}"
     new.number = old.number
-    seal_words(new, words)
+    encrypt_letter(new, words)
     new.store_as(actor, action="redraft_letter")
     if replaced is not None:
-        note_correction(Letter.PAPER_KIND, new, replaced, actor)
+        link_correction(Letter.PAPER_KIND, new, replaced, actor)
     return new
 
 
@@ -118,8 +118,8 @@ def draft_correction(old: Letter, sentence: str, on: date, actor: Actor) -> Lett
     case = locked(old.case, actor, "draft_letter")
     subject = next((one for one in subjects_of(case) if one.is_told_by(old) and one.organ == old.organ), None)
     if subject is None:
-        raise NothingToTell
-    if _standing_draft(case, subject) is not None:
+        raise NothingToNotify
+    if _existing_draft(case, subject) is not None:
         raise DomainError("同じ通知書の下書きがあります。その下書きを取りやめてから、訂正の書類を作成してください。")
     old = prefetches.copied(old, case)
     return _correction(old, subject, sentence, on, _look(case, subject, actor)).store_as(actor, action="draft_letter")
@@ -136,12 +136,12 @@ def _correction(old: Letter, subject: Subject, sentence: str, on: date, person: 
         typed["lead"] = typed["lead"].replace(correction_sentence(earlier), "").strip()
     redraft_merge.carry_over(typed, words, new.paper_day)
     if not is_resent:
-        fact_snapshots.keep_periods(words, new.paper_day)
-    offered = told_in(words, old.paper_day).offered_days
+        fact_snapshots.pin_period_start(words, new.paper_day)
+    offered = notified_values_in(words, old.paper_day).offered_days
     move_day(new, words, on)
-    visit_days.follow_date(new, words, old.paper_day, offered)
+    visit_days.postpone_offered_days(new, words, old.paper_day, offered)
     words["lead"] = f"{sentence}\n{words['lead']}"
-    seal_words(new, words)
+    encrypt_letter(new, words)
     return new
 
 
@@ -160,9 +160,9 @@ def edit_letter(
 ) -> Letter:
     """Save a user's edits to a draft letter (通知書等の編集), and void its approval.
 
-    `head` has the fields in `HEAD` and `seal`, and may have a `title` if the layout gave none. `texts` maps section
-    keys to texts. `entered` maps blank names to dates, times and amounts as `blanks.value_of` returns them. `corrected`
-    has the keys of the sections that the writer confirms as clerical corrections (誤記の訂正).
+    `head` has the fields in `HEADER_FIELDS` and `seal`, and may have a `title` if the layout gave none. `texts` maps
+    section keys to texts. `entered` maps blank names to dates, times and amounts as `blanks.value_of` returns them.
+    `corrected` has the keys of the sections that the writer confirms as clerical corrections (誤記の訂正).
     The application deadline and the signer's name are updated with the letter's date.
     Raises NoLongerDraft, StaleEdit, WrongDay, NoLayout or ValidationError.
     """
@@ -190,12 +190,12 @@ def apply_edits(
         require_day(row.case, "書類の日付", paper_day, paper_day)
     words = decrypt_letter(row)
     figures = typed_value_warnings.figures_in(words, paper_day)
-    words |= {name: head[name] for name in (*HEAD, "seal") if name in head}
+    words |= {name: head[name] for name in (*HEADER_FIELDS, "seal") if name in head}
     if "title" in head and redraft_merge.has_own_title(words):
         words["title"] = head["title"]
     for section in words["sections"]:
         section["text"] = texts.get(section["key"], section["text"])
-    if rewritten := values.follow_text(words, paper_day):
+    if rewritten := values.sync_with_text(words, paper_day):
         words[values.EDITED] = sorted(rewritten.union(words.get(values.EDITED, [])))
     typed_value_warnings.note_added(words, figures, paper_day)
     if paper_day != row.paper_day:
@@ -205,7 +205,7 @@ def apply_edits(
     fact_snapshots.confirm_corrections(row, words, corrected)
     row.number = number
     drafting.layout_of(row)  # raises if no layout is in force on that date
-    seal_words(row, words)
+    encrypt_letter(row, words)
 
 
 @transaction.atomic
@@ -245,9 +245,9 @@ def move_day(letter: Letter, words: Words, day: date) -> None:
 def date_for_issue(letter: Letter, words: Words, day: date) -> None:
     """Change a draft's date as `move_day` does, and also postpone its visit dates. For a date that no user entered."""
     since = letter.paper_day
-    offered = told_in(words, since).offered_days
+    offered = notified_values_in(words, since).offered_days
     move_day(letter, words, day)
-    visit_days.follow_date(letter, words, since, offered)
+    visit_days.postpone_offered_days(letter, words, since, offered)
 
 
 def _extend_offer(words: Words, day: date, old_deadline: date, new_deadline: date) -> None:
@@ -258,7 +258,7 @@ def _extend_offer(words: Words, day: date, old_deadline: date, new_deadline: dat
 
 
 def _move_value(words: Words, name: str, old: date, new: date, paper_day: date) -> None:
-    values.follow_text(words, paper_day)
+    values.sync_with_text(words, paper_day)
     if values.day_in(words, name) == old:
         values.enter(words, name, new.isoformat())
     elif not values.is_stored_in(words):
@@ -290,12 +290,14 @@ def _look(case: DisclosureRequest, subject: Subject, actor: Actor) -> dict[str, 
 def _subject(case: DisclosureRequest, about: str) -> Subject:
     if subject := next((one for one in subjects_of(case) if one.key == about), None):
         return subject
-    raise NothingToTell
+    raise NothingToNotify
 
 
-def _returned(case: DisclosureRequest, subject: Subject) -> Letter | None:
+def _undelivered_letter(case: DisclosureRequest, subject: Subject) -> Letter | None:
     """Return the letter about `subject` that came back undelivered, or None."""
-    own = (one for one in prefetches.every(case, "letters") if one.stage == UNDELIVERED and one.organ == subject.organ)
+    own = (
+        one for one in prefetches.all_rows(case, "letters") if one.stage == UNDELIVERED and one.organ == subject.organ
+    )
     return next((one for one in own if subject.is_told_by(one) and not is_of_earlier_term(case, one)), None)
 
 
@@ -314,7 +316,7 @@ def _counted_days(letter: Letter, words: Words) -> dict[str, date | None]:
     }
 
 
-def _standing_draft(case: DisclosureRequest, subject: Subject) -> Letter | None:
+def _existing_draft(case: DisclosureRequest, subject: Subject) -> Letter | None:
     """Return the existing draft about `subject`, or None. This prevents a double click from creating two letters."""
     drafts = case.letters.filter(status=PaperStatus.DRAFT, organ=subject.organ)
     return next(filter(subject.is_told_by, drafts), None)

@@ -35,8 +35,8 @@ def decrypt_letter(letter: Letter) -> Words:
     return words
 
 
-def seal_words(letter: Letter, words: Words) -> None:
-    values.follow_text(words, letter.paper_day)
+def encrypt_letter(letter: Letter, words: Words) -> None:
+    values.sync_with_text(words, letter.paper_day)
     letter.seal(words=json.dumps(words, ensure_ascii=False))
 
 

@@ -11,7 +11,7 @@ from nerima_core.history.fact_snapshots import FactsChanged
 from nerima_core.web.blockers import Blocker
 
 
-class NothingToTell(DomainError):
+class NothingToNotify(DomainError):
     """Raised when the decision or step that a letter would notify is not recorded, or was revoked."""
 
     default_message = "この通知書の基になる決定などが、登録されていないか、取り消されています。"
@@ -32,7 +32,7 @@ class Outdated(FactsChanged):
         DomainError.__init__(self, f"{why}通知書のページで、下書きを最新の内容にしてください。")
 
 
-class OtherDay(DomainError):
+class NotifiedOnOtherDay(DomainError):
     """Raised when the request records the notification on a date other than the letter's."""
 
     def __init__(self, day: date) -> None:

@@ -11,15 +11,15 @@ from disclosures.appeals.rules import FULL_GRANT_ONLY, results_after
 from disclosures.cases import prefetches
 from disclosures.cases.services.rows import WrongDay, require_day
 from disclosures.deadlines.notice_dates import ACTS, is_of_earlier_term
-from disclosures.deadlines.renewals import tells_renewal
+from disclosures.deadlines.renewals import announces_renewal
 from disclosures.decisions.services.transfers import require_transferred
 from disclosures.letters import drafting, fact_snapshots, sending_effects
 from disclosures.letters.naming import telling
 from disclosures.letters.services.decisions import decide_with
-from disclosures.letters.services.deliveries import require_step
+from disclosures.letters.services.deliveries import require_recordable_notification
 from disclosures.letters.services.drafts import date_for_issue, locked_draft
-from disclosures.letters.services.encrypted_texts import decrypt_letter, seal_words, texts_of
-from disclosures.letters.services.errors import Incomplete, NothingToTell, OtherDay, Outdated
+from disclosures.letters.services.encrypted_texts import decrypt_letter, encrypt_letter, texts_of
+from disclosures.letters.services.errors import Incomplete, NothingToNotify, NotifiedOnOtherDay, Outdated
 from disclosures.letters.subjects import ABOUT
 from disclosures.letters.validation import validation_errors, why_outdated
 from disclosures.models import Appeal, Letter, LetterKind
@@ -29,7 +29,7 @@ from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.models import Mode, approval_mode
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services import issuance
-from nerima_core.dispatches.services.issuance import NO_PARTICULARS, IssueDetails
+from nerima_core.dispatches.services.issuance import NO_ISSUE_DETAILS, IssueDetails
 from nerima_core.files import issued_pdfs
 from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import Actor
@@ -39,7 +39,13 @@ SHEET = "letter"
 
 @transaction.atomic
 def issue_letter(
-    letter: Letter, *, lock: int, on: date, actor: Actor, harmless: str = "", particulars: IssueDetails = NO_PARTICULARS
+    letter: Letter,
+    *,
+    lock: int,
+    on: date,
+    actor: Actor,
+    harmless: str = "",
+    particulars: IssueDetails = NO_ISSUE_DETAILS,
 ) -> Letter:
     """Issue a draft letter (通知書等の発出) and store its PDF.
 
@@ -47,7 +53,7 @@ def issue_letter(
     notified only once it is sent.
     `harmless` explains why text that a third party reads does not identify the requester, and is stored in the audit
     trail.
-    Raises NoLongerDraft, StaleEdit, WrongDay, OtherDay, Outdated, Incomplete, DomainError, NotApproved,
+    Raises NoLongerDraft, StaleEdit, WrongDay, NotifiedOnOtherDay, Outdated, Incomplete, DomainError, NotApproved,
     ValidationError, or the errors of the service that records the notification.
     """
     row = locked_draft(letter, actor, "issue_letter")
@@ -56,9 +62,9 @@ def issue_letter(
         raise DomainError(why)
     _decide_first(row, particulars, on, actor)
     is_sent_as_dated = particulars.sent_on == row.paper_day
-    _require_fit(row, on)
-    reason = _checked(row, harmless, actor)
-    _require_tellable(row, on, actor, checks_step=not is_sent_as_dated)
+    _require_valid_draft(row, on)
+    reason = _check_requester_anonymity(row, harmless, actor)
+    _require_notifiable_letter(row, on, actor, checks_step=not is_sent_as_dated)
     with issuance.issue(Letter.PAPER_KIND, row, on=on, actor=actor, particulars=particulars):
         row.store_as(actor, action="issue_letter", reason=reason, status=PaperStatus.ISSUED, issued_on=row.paper_day)
     issued_pdfs.keep(SHEET, row, actor=actor, key=row.case.key)
@@ -68,10 +74,10 @@ def issue_letter(
 def require_ready(letter: Letter, on: date, actor: Actor) -> None:
     """Raise the error that `issue_letter` would raise for the draft on `on`, or on the letter's own date if later."""
     row, day = locked_draft(letter, actor, "issue_letter"), max(on, letter.paper_day)
-    if row.follows_ruling and approval_bundles.is_ahead(row) and approval_bundles.bundle_of(row) == [row]:
+    if row.follows_ruling and approval_bundles.is_drafted_ahead(row) and approval_bundles.bundle_of(row) == [row]:
         raise DomainError(approval_bundles.why_early(row))
-    _require_fit(row, day)
-    _require_tellable(row, day, actor, checks_step=True)
+    _require_valid_draft(row, day)
+    _require_notifiable_letter(row, day, actor, checks_step=True)
     if row.kind in ACTS:
         sending_effects.require_timely(row, decrypt_letter(row), day)
 
@@ -85,8 +91,8 @@ def set_day(letter: Letter, day: date) -> None:
     letter.paper_day = day
     try:
         _check_day(letter)
-    except OtherDay, ValidationError:  # the request records the draft's date as the notification date
-        fact_snapshots.keep_periods(words, drafted_on)
+    except NotifiedOnOtherDay, ValidationError:  # the request records the draft's date as the notification date
+        fact_snapshots.pin_period_start(words, drafted_on)
     letter.paper_day = drafted_on
     date_for_issue(letter, words, day)
     drafting.layout_of(letter)
@@ -97,7 +103,7 @@ def set_day(letter: Letter, day: date) -> None:
             f"{format_date(day)}付けでは、「{'」「'.join(dict.fromkeys(unfit))}」の記載が合わなくなります。"
             "書類の日付とその項目を編集して、改めて決裁を受けてください。"
         )
-    seal_words(letter, words)
+    encrypt_letter(letter, words)
     vars(letter)["opened_words"] = words  # the PDF is printed from these
 
 
@@ -106,11 +112,11 @@ def why_wrong_day(letter: Letter, on: date) -> str:
     try:
         require_day(letter.case, "書類の日付", letter.paper_day, on)
         _check_day(letter)
-    except (WrongDay, OtherDay) as refusal:
+    except (WrongDay, NotifiedOnOtherDay) as refusal:
         return str(refusal)
     except ValidationError as refusal:
         return "".join(refusal.messages)
-    except NothingToTell:  # changing the date would not help
+    except NothingToNotify:  # changing the date would not help
         pass
     return ""
 
@@ -127,13 +133,13 @@ def _decide_first(row: Letter, given: IssueDetails, on: date, actor: Actor) -> N
         return
     needs_approval = approval_mode() != Mode.NONE
     day = given.approved_on if needs_approval else first.decided_on if first else row.paper_day
-    _require_fit(row, on)
+    _require_valid_draft(row, on)
     if day and row.case.received_on <= day <= on:
         decide_with(row, day, on, actor, follows_approval=needs_approval)
 
 
 @request_cache_scope()
-def _require_fit(row: Letter, on: date) -> None:
+def _require_valid_draft(row: Letter, on: date) -> None:
     require_day(row.case, "書類の日付", row.paper_day, on)
     words = decrypt_letter(row)
     if why := why_outdated(row, words):
@@ -142,7 +148,7 @@ def _require_fit(row: Letter, on: date) -> None:
         raise Incomplete(missing)
 
 
-def _checked(letter: Letter, harmless: str, actor: Actor) -> str:
+def _check_requester_anonymity(letter: Letter, harmless: str, actor: Actor) -> str:
     """Check that a letter to a third party does not identify the requester, and return the reason for the audit trail.
 
     The reason is `harmless` if the text matches the requester's name or address, otherwise "". Raises DomainError if
@@ -166,10 +172,10 @@ def _checked(letter: Letter, harmless: str, actor: Actor) -> str:
 def _check_day(letter: Letter) -> None:
     """Check that the letter's date is consistent with the decision or step that it notifies.
 
-    Raises NothingToTell, OtherDay or ValidationError.
+    Raises NothingToNotify, NotifiedOnOtherDay or ValidationError.
     """
     if any(row.is_removed for name in ABOUT if (row := getattr(letter, name))):
-        raise NothingToTell
+        raise NothingToNotify
     require_transferred(letter)
     is_correction = sending_effects.replaced_by(letter) is not None  # a correction has a date of its own
     if letter.kind == LetterKind.TRANSFER:
@@ -179,31 +185,31 @@ def _check_day(letter: Letter) -> None:
     elif letter.kind == LetterKind.DECISION and letter.outcome and is_revoked(letter.outcome):
         raise ValidationError("この決定は、裁決により取り消され、または変更されています。下書きは取りやめてください。")
     elif is_correction or (
-        tells_renewal(letter) and letter.correction and letter.paper_day >= letter.correction.asked_on
+        announces_renewal(letter) and letter.correction and letter.paper_day >= letter.correction.asked_on
     ):
         return
     elif sending_effects.shared_writers(letter):
         _require_after_decision(letter)
         _require_day_of_first(letter)
         if letter.outcome and (told := letter.outcome.notified_on) and letter.paper_day > told:
-            raise OtherDay(told)
+            raise NotifiedOnOtherDay(told)
     elif letter.kind != LetterKind.OWN and (day := sending_effects.registered_day(letter)) not in (
         None,
         letter.paper_day,
     ):
-        raise OtherDay(day)
+        raise NotifiedOnOtherDay(day)
     elif is_of_earlier_term(letter.case, letter) and (entered := letter.case.term_entered_on):
         raise ValidationError(f"書類の日付が、延長または期限の特例を登録した日（{format_date(entered)}）より前です。")
 
 
-def _require_tellable(letter: Letter, on: date, actor: Actor, *, checks_step: bool) -> None:
+def _require_notifiable_letter(letter: Letter, on: date, actor: Actor, *, checks_step: bool) -> None:
     """Raise unless the letter's date is valid and its subject still exists.
 
     With `checks_step`, also raise the errors that recording the notification on the letter's date would raise.
     """
     _check_day(letter)
     if is_of_earlier_term(letter.case, letter):
-        raise NothingToTell
+        raise NothingToNotify
     if letter.tells_draft_ruling or (letter.outcome and letter.outcome.is_draft):  # notified only after its 決裁
         return
     if approval_bundles.why_early(letter):
@@ -211,10 +217,10 @@ def _require_tellable(letter: Letter, on: date, actor: Actor, *, checks_step: bo
     if (
         checks_step
         and letter.kind not in ACTS
-        and sending_effects.sets_day(letter)
+        and sending_effects.sets_notified_day(letter)
         and not sending_effects.registered_day(letter)
     ):
-        require_step(letter, letter.paper_day, on, actor)
+        require_recordable_notification(letter, letter.paper_day, on, actor)
 
 
 def _require_day_of_first(letter: Letter) -> None:
@@ -240,7 +246,7 @@ def _require_after_ruling(letter: Letter, appeal: Appeal, *, is_correction: bool
     if is_correction:
         return
     if appeal.new_notified_on not in (None, letter.paper_day):
-        raise OtherDay(appeal.new_notified_on)
+        raise NotifiedOnOtherDay(appeal.new_notified_on)
     _require_day_of_first(letter)
 
 

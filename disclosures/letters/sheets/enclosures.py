@@ -5,7 +5,7 @@ from disclosures.cases.sheets.request_form import APPLICATION, OPINION, blank_fo
 from disclosures.decisions.outcomes import SHOWING
 from disclosures.letters.drafting import CONTACT, Words, counted_from, tells_disclosure
 from disclosures.letters.facts import apply_by
-from disclosures.letters.values import spelled_in
+from disclosures.letters.values import formatted_value_in
 from disclosures.models import Letter, LetterKind, OutcomeKind
 from nerima_core.common.regime import Regime
 from nerima_core.common.wareki import format_date
@@ -38,7 +38,7 @@ def enclosure_html(letter: Letter, words: Words) -> str:
         "organ": organ_name(letter.organ),
         "notice": f"{format_date(letter.paper_day)}付け　{letter.number}",
         "information": texts.get("information") or "\n".join(cells[min(1, len(cells) - 1)] for cells in rows),
-        "reply_by": spelled_in(words, "answer_by") or texts.get("answer_by", "")
+        "reply_by": formatted_value_in(words, "answer_by") or texts.get("answer_by", "")
         if kind == OPINION
         else apply_by(letter.case, counted_from(letter, words)),
         "reply_to": texts.get(CONTACT, ""),

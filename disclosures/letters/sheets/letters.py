@@ -16,14 +16,14 @@ from disclosures.letters import drafting, execution_terms, guidance, layout_blan
 from disclosures.letters.services.encrypted_texts import open_letter
 from disclosures.letters.services.issuance import SHEET
 from disclosures.letters.subjects import ABOUT
-from disclosures.letters.visit_days import rule_of
+from disclosures.letters.visit_days import postponement_note
 from disclosures.models import Letter
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.files import issued_pdfs
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.printing.prose.paste_cleanup import clean
-from nerima_core.printing.prose.typesetting import pieces
+from nerima_core.printing.prose.typesetting import typeset_blocks
 from nerima_core.printing.sheets import Sheet, register
 
 LETTER, ADDRESS = SHEET, "address-page"
@@ -45,7 +45,7 @@ def values(letter: Letter) -> Mapping[str, Any]:
     is_issued = letter.status == PaperStatus.ISSUED
     return letter.opened_words | {
         "mark": "" if is_issued else letter.get_status_display(),
-        "date_rule": rule_of(letter, letter.opened_words) if letter.status == PaperStatus.DRAFT else "",
+        "date_rule": postponement_note(letter, letter.opened_words) if letter.status == PaperStatus.DRAFT else "",
         "number": letter.number,
         "day": format_date(letter.paper_day),
     }
@@ -84,7 +84,7 @@ def _sections(given: Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:
     found, number = [], 0
     for one in given:
         number += one["is_numbered"]
-        blocks = pieces(clean(one["text"]))
+        blocks = typeset_blocks(clean(one["text"]))
         is_table = bool(one["columns"]) and all(block.kind == "table" for block in blocks)
         found.append(
             {
@@ -139,7 +139,7 @@ def register_letters() -> None:
         "placeholders": placeholder_scopes.placeholders,
         "part_text": layout_blanks.with_names,
         "part_labels": _PART_LABELS,
-        "part_fault": partial(placeholder_scopes.fault_of, essentials=_ESSENTIALS),
+        "part_fault": partial(placeholder_scopes.placeholder_error, essentials=_ESSENTIALS),
     }
     register(replace(letter, family=drafting.FAMILY, layout_code=drafting.code_of, essentials=_ESSENTIALS, **editing))
     issued_pdfs.register(LETTER, issued_on=lambda row: row.issued_on)

@@ -8,7 +8,7 @@ from nerima_core.history.write_context import Actor
 from nerima_core.organization.models import User
 
 
-def reloaded(pk: int) -> Document:
+def lock_and_reload(pk: int) -> Document:
     """Lock the document's request until the transaction ends, and return the freshly loaded document.
 
     Raises RowTakenBack if the document was removed.
@@ -26,7 +26,7 @@ def locked(document: Document, actor: Actor, action: str) -> Document:
 
     Raises NotPermitted or RowTakenBack.
     """
-    document = reloaded(document.pk)
+    document = lock_and_reload(document.pk)
     require(actor, action, document, document.case)
     return document
 

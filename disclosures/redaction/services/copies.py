@@ -18,15 +18,15 @@ from disclosures.models import Copy, CopyState, Document
 from disclosures.redaction import storage
 from disclosures.redaction.comparison import touched_characters
 from disclosures.redaction.copies import UnfitCopy
-from disclosures.redaction.copy_status import BURN, READ, Draft
+from disclosures.redaction.copy_status import BURN, READ, RedactionState
 from disclosures.redaction.marks import pages_of
 from disclosures.redaction.search import black_boxes
-from disclosures.redaction.services.access import locked, note_opening, reloaded
+from disclosures.redaction.services.access import lock_and_reload, locked, note_opening
 from nerima_core.common import municipality, progress
 from nerima_core.files import issued_pdfs
 from nerima_core.files.redaction import examine
 from nerima_core.files.redaction.findings import Hidden
-from nerima_core.files.redaction_engine.burn_in import Compared, Sheet, Tone, burn
+from nerima_core.files.redaction_engine.burn_in import PageComparison, Sheet, Tone, burn
 from nerima_core.files.storage import digest_of
 from nerima_core.history.errors import DomainError
 from nerima_core.notices import jobs
@@ -41,7 +41,7 @@ from nerima_core.organization.paper_approvals import SKIPPED
 WAIVED = "写しの確認の方針により、別の職員の確認を省略"
 
 
-class Changed(DomainError):
+class CopyOutdated(DomainError):
     """Raised when the redaction or the decision has changed since the copy was submitted or displayed."""
 
     def __init__(self) -> None:
@@ -50,10 +50,10 @@ class Changed(DomainError):
         )
 
 
-def why_not_submittable(draft: Draft) -> str:
+def why_not_submittable(draft: RedactionState) -> str:
     """Return a message if text extraction is running or the decision allows no copy; otherwise "".
 
-    The editor's own blockers (`Draft.obstacles`) are not checked here.
+    The editor's own blockers (`RedactionState.obstacles`) are not checked here.
     """
     if (reading := draft.job(READ)) and reading.is_unfinished:
         return "原本の文字を読み取っています。完了すると、写しを作成できます。"
@@ -66,7 +66,7 @@ def submit_copy(document: Document, *, actor: User) -> None:
 
     Submitting twice starts only one job. Raises DomainError.
     """
-    draft = Draft(locked(document, actor, "submit_copy"))
+    draft = RedactionState(locked(document, actor, "submit_copy"))
     if why := why_not_submittable(draft):
         raise DomainError(why)
     if draft.obstacles:
@@ -82,9 +82,9 @@ def burn_copy(document: Document, fingerprint: int, maker: User, report: Callabl
 
     Raises Changed if the redaction does not match `fingerprint`, and UnfitCopy if the PDF has hidden content.
     """
-    draft = Draft(document)
+    draft = RedactionState(document)
     if draft.fingerprint != fingerprint:
-        raise Changed
+        raise CopyOutdated
     if draft.pending:  # already made by a job that was stopped after its commit
         return
     count = len(draft.included)
@@ -92,14 +92,14 @@ def burn_copy(document: Document, fingerprint: int, maker: User, report: Callabl
     def stage(number: int) -> Callable[[int, int], None]:
         return lambda done, total: report(number * count + (count * done // total if total else 0), 3 * count)
 
-    compared: list[Compared] = []
+    compared: list[PageComparison] = []
     with progress.listening(stage(0)):
         pdf = burn(_sheets(document), compared.append)
     # UNJUDGED findings are about marker pen. Our boxes are verified black, and any other dark area is from the
     # original.
     if findings := [one for one in examine("交付用の写し", pdf, progress=stage(1)) if one.kind != Hidden.UNJUDGED]:
         raise UnfitCopy(findings)
-    copy = _keep(document, fingerprint, pdf, json.dumps(dict(zip(draft.included, compared, strict=True))), maker)
+    copy = _store_copy(document, fingerprint, pdf, json.dumps(dict(zip(draft.included, compared, strict=True))), maker)
     for numbers in batched(range(1, count + 1), 20):
         storage.draw(copy.file, pdf, numbers, document.case.key)
         stage(2)(numbers[-1], count)
@@ -111,7 +111,7 @@ def approve_copy(document: Document, *, digest: str, actor: User, reasons: int) 
 
     `reasons` is the number of confirmed findings that the page showed. Raises Changed or DomainError.
     """
-    draft = Draft(locked(document, actor, "approve_copy"))
+    draft = RedactionState(locked(document, actor, "approve_copy"))
     copy = shown_copy(draft, digest)
     if copy.state == CopyState.APPROVED:
         raise DomainError("この写しは承認済みです。")
@@ -127,7 +127,7 @@ def approve_copy(document: Document, *, digest: str, actor: User, reasons: int) 
     copy.is_self_approved = draft.is_own_work(actor)
     waived = SKIPPED if municipality.current().has_one_officer else WAIVED
     copy.save_as(actor, action="approve_copy", reason=waived if copy.is_self_approved else "")
-    _tell_maker(draft, copy, "承認されました", actor)
+    _notify_maker(draft, copy, "承認されました", actor)
     return copy
 
 
@@ -137,13 +137,13 @@ def return_copy(document: Document, *, digest: str, reason: str, actor: User) ->
 
     The reason is encrypted, because it may quote what was missed.
     """
-    draft = Draft(locked(document, actor, "return_copy"))
+    draft = RedactionState(locked(document, actor, "return_copy"))
     copy = shown_copy(draft, digest)
     if not reason.strip():
         raise ValidationError({"reason": "差戻しの理由を入力してください。"})
     values = {"state": CopyState.RETURNED, "checker": actor, "checked_at": timezone.now(), "is_self_approved": False}
     write(copy, actor, "return_copy", values, {"return_reason": reason})
-    _tell_maker(draft, copy, "差し戻されました", actor)
+    _notify_maker(draft, copy, "差し戻されました", actor)
     return copy
 
 
@@ -153,10 +153,10 @@ def download_approved_copy(document: Document, *, actor: User) -> bytes:
     Raises DomainError unless the copy is approved and the decision in force discloses the document.
     """
     rules.require(actor, "download_approved_copy", document)
-    draft = Draft(document)
+    draft = RedactionState(document)
     if (why := draft.why_not_deliverable()) or draft.copy is None:
         raise DomainError(why)
-    content = issued_pdfs.unsealed(draft.copy.file)
+    content = issued_pdfs.decrypted_content(draft.copy.file)
     note_opening(document, "交付用の写しのダウンロード", actor=actor, action="download_approved_copy")
     return content
 
@@ -167,22 +167,22 @@ def download_handed_copy(document: Document, *, version: int | None, actor: User
     Raises DomainError if that version was not handed over.
     """
     rules.require(actor, "download_approved_copy", document)
-    copy = next((one for one in Draft(document).handed if one.version == version), None)
+    copy = next((one for one in RedactionState(document).handed if one.version == version), None)
     if copy is None:
         raise DomainError("この版の写しは、交付されていません。「原本と写し」のページから選択してください。")
-    content = issued_pdfs.unsealed(copy.file)
+    content = issued_pdfs.decrypted_content(copy.file)
     note_opening(document, "交付済みの写しの控えのダウンロード", actor=actor, action="download_approved_copy")
     return content
 
 
-def shown_copy(draft: Draft, digest: str) -> Copy:
+def shown_copy(draft: RedactionState, digest: str) -> Copy:
     """Return the document's current copy. Raises Changed unless its digest is `digest`, which the page showed."""
     if draft.pending is None or draft.pending.digest != digest:
-        raise Changed
+        raise CopyOutdated
     return draft.pending
 
 
-def tell_checkers(draft: Draft, words: str, *, but: User | None = None, once: bool = False) -> None:
+def notify_checkers(draft: RedactionState, words: str, *, but: User | None = None, once: bool = False) -> None:
     """Notify every user who may approve the copy, except `but`. The message is the request's name followed by `words`.
 
     With `once`, skip users who have the same message unread.
@@ -197,7 +197,7 @@ def tell_checkers(draft: Draft, words: str, *, but: User | None = None, once: bo
 def _sheets(document: Document) -> list[Sheet]:
     black = black_boxes(document)
     pages = list(pages_of(document).filter(is_excluded=False).select_related("original__file"))
-    contents = {page.original_id: partial(issued_pdfs.unsealed, page.original.file) for page in pages}
+    contents = {page.original_id: partial(issued_pdfs.decrypted_content, page.original.file) for page in pages}
     touched = {
         page.pk: touched_characters(text, black[page.pk])
         for page, text in storage.texts_of(page for page in pages if page.pk in black)
@@ -216,10 +216,10 @@ def _sheets(document: Document) -> list[Sheet]:
 
 
 @transaction.atomic
-def _keep(document: Document, fingerprint: int, pdf: bytes, comparison: str, maker: User) -> Copy:
-    draft = Draft(reloaded(document.pk))
+def _store_copy(document: Document, fingerprint: int, pdf: bytes, comparison: str, maker: User) -> Copy:
+    draft = RedactionState(lock_and_reload(document.pk))
     if draft.fingerprint != fingerprint:
-        raise Changed
+        raise CopyOutdated
     document, case = draft.document, draft.case
     copy = Copy(case=case, document=document, version=draft.latest.version + 1 if draft.latest else 1, maker=maker)
     copy.fingerprint, copy.digest, copy.sheets = fingerprint, digest_of(pdf), len(draft.included)
@@ -229,10 +229,10 @@ def _keep(document: Document, fingerprint: int, pdf: bytes, comparison: str, mak
     copy.save_as(maker, action="submit_copy")
     if document.pages != copy.sheets:  # the letter computes the cost from the sheet count
         write(document, maker, "submit_copy", {"pages": copy.sheets}, {})
-    tell_checkers(Draft(document), "の写しの確認を依頼されました。", but=maker)
+    notify_checkers(RedactionState(document), "の写しの確認を依頼されました。", but=maker)
     return copy
 
 
-def _tell_maker(draft: Draft, copy: Copy, words: str, actor: User) -> None:
+def _notify_maker(draft: RedactionState, copy: Copy, words: str, actor: User) -> None:
     if copy.maker != actor:
         tell(copy.maker, mailable(f"開示等請求（{draft.case.number}）の写しが、{words}。"), draft.url)

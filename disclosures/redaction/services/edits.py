@@ -8,11 +8,11 @@ from django.db import transaction
 from django.utils import timezone
 
 from disclosures.models import Copy, Document, Mark, MarkState, OriginalPage, RedactionEdit, Withholding
-from disclosures.redaction.copy_status import Draft
+from disclosures.redaction.copy_status import RedactionState
 from disclosures.redaction.marks import hidden_words, pages_of
 from disclosures.redaction.services.access import locked
 from disclosures.redaction.services.exposures import record_exposures
-from disclosures.redaction.services.findings import follow_new_marks, settled_copies
+from disclosures.redaction.services.findings import finished_copies, recheck_copies
 from nerima_core.history import bulk
 from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import Actor
@@ -20,7 +20,7 @@ from nerima_core.history.write_context import Actor
 _TABLES: dict[str, Any] = {model.__name__: model for model in (Mark, OriginalPage, Withholding)}
 
 
-class Overtaken(DomainError):
+class StaleRedaction(DomainError):
     """Raised when a document's page was changed after the user loaded it."""
 
     default_message = (
@@ -44,7 +44,7 @@ class Edit:
 
     def __init__(self, document: Document, actor: Actor, action: str) -> None:
         self.document, self.actor, self.action = locked(document, actor, action), actor, action
-        self.case, self.draft = self.document.case, Draft(self.document)
+        self.case, self.draft = self.document.case, RedactionState(self.document)
         self._pages: dict[int, OriginalPage] = {}
         self._changes: list[tuple[Any, dict[str, Any], dict[str, Any]]] = []
 
@@ -55,7 +55,7 @@ class Edit:
         """
         page = self._pages.get(pk) or pages_of(self.document).filter(pk=pk).first()
         if page is None or lock not in (None, page.lock):
-            raise Overtaken
+            raise StaleRedaction
         return self._pages.setdefault(pk, page)
 
     def set(self, row: Any, **values: Any) -> None:
@@ -82,7 +82,7 @@ class Edit:
 
     def write(self) -> None:
         """Write the queued rows without an undo record, increase the pages' versions, and recheck finished copies."""
-        copies = settled_copies(self.case)
+        copies = finished_copies(self.case)
         known = hidden_words(self.case) if copies or self.case.exposure_found_on else set()
         rows = [row for row, _, _ in self._changes]
         marks = [row for row in rows if isinstance(row, Mark)]
@@ -96,9 +96,9 @@ class Edit:
         if parts := [row for row in rows if isinstance(row, Withholding)]:
             self._write_parts(parts)
         if any(after.keys() & {"state", "content", "is_excluded"} for _, _, after in self._changes):
-            self._follow_marks(copies, known)
+            self._recheck_copies_and_letters(copies, known)
 
-    def _follow_marks(self, copies: list[Copy], known: Set[tuple[str, str]]) -> None:
+    def _recheck_copies_and_letters(self, copies: list[Copy], known: Set[tuple[str, str]]) -> None:
         """Check finished copies and sent letters for newly withheld words.
 
         `known` are those withheld before this edit.
@@ -106,7 +106,7 @@ class Edit:
         hidden = hidden_words(self.case) if copies or known else set()
         boxes = (row for row, _, after in self._changes if after.keys() & {"state", "content"})
         marked = {row.page_id for row in boxes if row.state == MarkState.ACCEPTED}
-        in_copies = follow_new_marks(copies, hidden - known, marked, self.actor, self.action)
+        in_copies = recheck_copies(copies, hidden - known, marked, self.actor, self.action)
         released = {word for word, _ in known - hidden}
         record_exposures(self.case, self.actor, self.action, in_copies=in_copies, released=released)
 
@@ -134,7 +134,7 @@ def undo_redaction(document: Document, *, edit: int, actor: Actor) -> int | None
     undo = Edit(document, actor, "undo_redaction")
     entry = last_edit(undo.document, actor)
     if entry is None or entry.pk != edit:
-        raise Overtaken
+        raise StaleRedaction
     changes = json.loads(undo.case.key.decrypt(entry.changes))
     rows = {
         name: model.objects.in_bulk([one[1] for one in changes if one[0] == name]) for name, model in _TABLES.items()

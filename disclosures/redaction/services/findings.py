@@ -12,10 +12,10 @@ from disclosures.cases.services.entries import write
 from disclosures.models import Copy, CopyState, DisclosureRequest, Document
 from disclosures.models.redaction import HANDED
 from disclosures.redaction.comparison import Confirmation, Finding, confirmations_of, findings_of
-from disclosures.redaction.copy_status import Draft
+from disclosures.redaction.copy_status import RedactionState
 from disclosures.redaction.exposures import Exposure
 from disclosures.redaction.services.access import locked
-from disclosures.redaction.services.copies import shown_copy, tell_checkers
+from disclosures.redaction.services.copies import notify_checkers, shown_copy
 from disclosures.redaction.services.originals import attach_original
 from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import Actor
@@ -34,7 +34,7 @@ def confirm_findings(
     With `adds_page`, their texts are instead attached as an extra original, to be redacted like any other. Otherwise an
     approved copy needs approval again. Raises Changed, DomainError or ValidationError.
     """
-    draft = Draft(locked(document, actor, _ACTION))
+    draft = RedactionState(locked(document, actor, _ACTION))
     copy, original = shown_copy(draft, digest), None
     chosen = [one for one in draft.findings if one.code in codes and not one.reason]
     if not chosen or len(chosen) != len(set(codes)):
@@ -52,13 +52,13 @@ def confirm_findings(
         _reopen(draft, copy, actor, _ACTION)
 
 
-def settled_copies(case: DisclosureRequest) -> list[Copy]:
+def finished_copies(case: DisclosureRequest) -> list[Copy]:
     """Return the request's copies that are approved or handed over, which a new mark may affect."""
     rows = case.copies.filter(Q(state=CopyState.APPROVED) | HANDED).distinct()
     return list(rows.select_related("document__outcome"))
 
 
-def follow_new_marks(
+def recheck_copies(
     copies: Sequence[Copy], words: Collection[tuple[str, str]], marked: Collection[int], actor: Actor, action: str
 ) -> list[Exposure]:
     """Reopen the approved copies that new marks affect, and return the exposures in copies already handed over.
@@ -68,7 +68,7 @@ def follow_new_marks(
     exposures = []
     for copy in copies:
         copy.document.case = copy.case
-        draft, is_handed = Draft(copy.document), Copy.objects.filter(HANDED, pk=copy.pk).exists()
+        draft, is_handed = RedactionState(copy.document), Copy.objects.filter(HANDED, pk=copy.pk).exists()
         if not is_handed and draft.copy != copy:
             continue
         is_marked = any(leaf.pk in marked for leaf in draft.leaves)
@@ -78,17 +78,17 @@ def follow_new_marks(
         if is_concerned and is_handed:
             about = f"交付済みの写し（文書{copy.document.position + 1}、第{copy.version}版）"
             advice = "漏えいに当たるときは、事故の報告をしてください。"
-            tell_checkers(draft, f"の{about}に、新たに墨塗りした情報が残っています。{advice}", once=True)
+            notify_checkers(draft, f"の{about}に、新たに墨塗りした情報が残っています。{advice}", once=True)
             exposures += [Exposure(about, word) for word in shown or [""]]
         elif is_concerned:
             _reopen(draft, copy, actor, action)
     return exposures
 
 
-def _reopen(draft: Draft, copy: Copy, actor: Actor, action: str) -> None:
+def _reopen(draft: RedactionState, copy: Copy, actor: Actor, action: str) -> None:
     values = {"state": CopyState.WAITING, "checker": None, "checked_at": None, "is_self_approved": False}
     write(copy, actor, action, values, {})
-    tell_checkers(draft, f"の写し（文書{draft.document.position + 1}）は、原本との照合により、確認待ちに戻りました。")
+    notify_checkers(draft, f"の写し（文書{draft.document.position + 1}）は、原本との照合により、確認待ちに戻りました。")
 
 
 def _added_page(findings: Sequence[Finding]) -> bytes:

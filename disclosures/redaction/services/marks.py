@@ -15,7 +15,7 @@ from disclosures.redaction import storage
 from disclosures.redaction.marks import MM, Content, content_of, covers, marks_in, marks_of, pages_of, size_of
 from disclosures.redaction.search import hits_in, near_hits_in
 from disclosures.redaction.services.copies import shown_copy, submit_copy
-from disclosures.redaction.services.edits import Edit, Overtaken
+from disclosures.redaction.services.edits import Edit, StaleRedaction
 from disclosures.redaction.withheld_parts import same_parts
 from nerima_core.files.redaction_engine.characters import Character
 from nerima_core.files.redaction_engine.geometry import Box, bounding_box, unturned
@@ -33,7 +33,7 @@ def add_mark(document: Document, *, page: int, box: Box, turn: int, part: int | 
     """Add a redaction box to a page. `box` is positioned on the page as displayed with the rotation `turn`."""
     edit = Edit(document, actor, "add_mark")
     row = edit.page(page)
-    _cover(edit, row, [_boxed(row, box, turn)], part)
+    _add_marks(edit, row, [_boxed(row, box, turn)], part)
     edit.save()
 
 
@@ -44,7 +44,7 @@ def mark_whole_page(document: Document, *, page: int, part: int | None, actor: A
     row = edit.page(page)
     boxes = [Box(0, 0, *size_of(row))]
     passage = "".join(passage_at(text, boxes) for _, text in storage.texts_of([row]))
-    _cover(edit, row, [Content(boxes, kind="ページ全体", passage=passage)], part)
+    _add_marks(edit, row, [Content(boxes, kind="ページ全体", passage=passage)], part)
     edit.save()
 
 
@@ -59,12 +59,12 @@ def mark_characters(
     edit = Edit(document, actor, "mark_characters")
     row = edit.page(page)
     if row.text_file_id != reading:
-        raise Overtaken
+        raise StaleRedaction
     chosen = characters_of(row)[first : last + 1]
     if not chosen:
         raise DomainError("文字が選択されていません。読み取れないページでは、枠で囲んでください。")
     lines = [[one.box for one in line] for _, line in groupby(chosen, lambda one: one.line)]
-    _cover(edit, row, [_under(row, [bounding_box(line).grown(_MARGIN) for line in lines])], part)
+    _add_marks(edit, row, [_content_under(row, [bounding_box(line).grown(_MARGIN) for line in lines])], part)
     edit.save()
 
 
@@ -76,11 +76,11 @@ def mark_words(document: Document, *, words: str, hits: Collection[str], part: i
         near = (one for one in near_hits_in(document, words) if one.code in hits)
         found += [one._replace(content=one.content._replace(text=words)) for one in near]
     if len(found) != len(set(hits)):
-        raise Overtaken
+        raise StaleRedaction
     with transaction.atomic():
         edit = Edit(document, actor, "mark_words")
         for page, own in groupby(found, lambda one: one.page):
-            _cover(edit, edit.page(page), [one.content for one in own], part)
+            _add_marks(edit, edit.page(page), [one.content for one in own], part)
         edit.save()
     return len(found)
 
@@ -94,9 +94,9 @@ def mark_findings(document: Document, *, digest: str, cover: Collection[str], pa
     shown_copy(edit.draft, digest)
     chosen = [one for one in edit.draft.findings if one.code in cover and one.can_be_covered]
     if len(chosen) != len(set(cover)):
-        raise Overtaken
+        raise StaleRedaction
     for page, own in groupby(chosen, lambda one: one.page):
-        _cover(edit, edit.page(page), [one.content for one in own], part)
+        _add_marks(edit, edit.page(page), [one.content for one in own], part)
     edit.save()
     submit_copy(document, actor=actor)
     return len(chosen)
@@ -109,7 +109,7 @@ def move_mark(document: Document, *, page: int, lock: int, mark: int, box: Box, 
     row = edit.page(page, lock)
     moved = row.marks.filter(pk=mark, state=MarkState.ACCEPTED).first()
     if moved is None:
-        raise Overtaken
+        raise StaleRedaction
     edit.set(moved, **_boxed(row, box, row.turn).columns(edit.case.key))
     edit.save()
 
@@ -188,7 +188,7 @@ def _require_part(edit: Edit, part: int | None) -> None:
         raise DomainError("選択した不開示部分は、変更または削除されています。不開示部分を選択し直してください。")
 
 
-def _cover(edit: Edit, page: OriginalPage, contents: Sequence[Content], part: int | None) -> None:
+def _add_marks(edit: Edit, page: OriginalPage, contents: Sequence[Content], part: int | None) -> None:
     """Add an accepted mark for each of `contents`, and accept the suggestions that it covers.
 
     Duplicates are skipped.
@@ -203,12 +203,12 @@ def _cover(edit: Edit, page: OriginalPage, contents: Sequence[Content], part: in
         for mark, _ in under:
             if mark.state != MarkState.ACCEPTED:
                 edit.set(mark, state=MarkState.ACCEPTED, part_key=part)
-        if not any(mark.part_key == part and _holds(boxes, content.boxes) for mark, boxes in under):
+        if not any(mark.part_key == part and _contains_all(boxes, content.boxes) for mark, boxes in under):
             values = {"state": MarkState.ACCEPTED, "part_key": part, **content.columns(key)}
             edit.add(Mark(case=edit.case, page=page), {"state": MarkState.REMOVED}, **values)
 
 
-def _holds(boxes: Sequence[Box], others: Sequence[Box]) -> bool:
+def _contains_all(boxes: Sequence[Box], others: Sequence[Box]) -> bool:
     """Return whether each of `others` lies entirely within one of `boxes`, allowing only for rounding.
 
     The test is strict because everything that the user selected must be black.
@@ -227,13 +227,13 @@ def _chosen(edit: Edit, page: int, lock: int, pks: Collection[int], former: int 
     edit.page(page, lock)
     if former is not None:
         if former not in edit.draft.orphans:
-            raise Overtaken
+            raise StaleRedaction
         return list(marks_of(edit.document).filter(state=MarkState.ACCEPTED, part_key=former))
     if not pks:
         raise DomainError("対象の箇所にチェックを入れてください。")
     marks = [*marks_in(edit.case).filter(pk__in=pks)]
     if len(marks) != len(set(pks)) or any(one.page_id != page and one.state != MarkState.SUGGESTED for one in marks):
-        raise Overtaken
+        raise StaleRedaction
     return marks
 
 
@@ -242,10 +242,10 @@ def _boxed(page: OriginalPage, box: Box, turn: int) -> Content:
     if box.left >= width or box.top >= height or box.right > width + MM or box.bottom > height + MM:
         raise DomainError(f"枠が、ページ（幅{width / MM:.0f}mm、高さ{height / MM:.0f}mm）からはみ出しています。")
     boxes = [unturned(Box(box.left, box.top, min(box.right, width), min(box.bottom, height)), size_of(page), turn)]
-    return _under(page, boxes)
+    return _content_under(page, boxes)
 
 
-def _under(page: OriginalPage, boxes: Sequence[Box]) -> Content:
+def _content_under(page: OriginalPage, boxes: Sequence[Box]) -> Content:
     for _, text in storage.texts_of([page]):
         word, reading = word_at(text, boxes)
         return Content(boxes, word, reading=reading, passage=passage_at(text, boxes) if word[LONGEST_WORD:] else "")

@@ -10,7 +10,7 @@ from disclosures.cases.services.rows import RowTakenBack
 from disclosures.models import Document, MarkState, Original, OriginalPage, Reading
 from disclosures.models.redaction import HANDED
 from disclosures.redaction import storage
-from disclosures.redaction.copy_status import READ, Draft
+from disclosures.redaction.copy_status import READ, RedactionState
 from disclosures.redaction.marks import pages_of
 from disclosures.redaction.services.access import locked
 from nerima_core.files.errors import FileRefused
@@ -107,7 +107,7 @@ def read_originals(document: Document, *, page: int | None, actor: User) -> None
 
 def _start_reading(document: Document, actor: User) -> None:
     """Start the text extraction job, unless one is already queued, which will also pick up the new pages."""
-    last = Draft(document).job(READ)
+    last = RedactionState(document).job(READ)
     if last is None or last.state != JobState.WAITING:
         title = f"原本の読取り（{document.case.number}）"
         jobs.start(READ, title=title, owner=actor, arguments={"document": document.pk})

@@ -20,15 +20,24 @@ from disclosures.models import (
     ThirdParty,
 )
 from disclosures.redaction import storage
-from disclosures.redaction.marks import Content, content_of, covers, hidden_words, keyed, marks_in, own_words, pages_of
-from disclosures.redaction.services.access import reloaded
+from disclosures.redaction.marks import (
+    Content,
+    content_of,
+    covers,
+    hidden_words,
+    keyed_digest,
+    marks_in,
+    own_words,
+    pages_of,
+)
+from disclosures.redaction.services.access import lock_and_reload
 from disclosures.redaction.withheld_parts import same_parts
 from nerima_core.common import municipality
 from nerima_core.files import issued_pdfs
 from nerima_core.files.errors import FileRefused
 from nerima_core.files.redaction_engine.characters import PageText
 from nerima_core.files.redaction_engine.page_reader import read_pages
-from nerima_core.files.redaction_engine.suggestions import DOUBTS, Known, Suggestion, suggest
+from nerima_core.files.redaction_engine.suggestions import UNLIKELY_NOTES, KnownParties, Suggestion, suggest
 from nerima_core.history import bulk
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import User
@@ -42,21 +51,21 @@ def read_waiting_pages(document: Document, report: Callable[[int, int], None]) -
 
     Pages are saved in batches, so that the clerk can start early and an interrupted job can resume.
     """
-    known = _known(document.case)
+    known = _known_people(document.case)
     waiting = list(pages_of(document).filter(reading=Reading.WAITING).select_related("original__file"))
     done = 0
     report(done, len(waiting))
     for original in dict.fromkeys(page.original for page in waiting):
-        content = issued_pdfs.unsealed(original.file)
+        content = issued_pdfs.decrypted_content(original.file)
         for batch in batched([page for page in waiting if page.original == original], _BATCH):
             texts = _read(document, content, batch)
-            _keep(document, dict(zip((page.pk for page in batch), texts, strict=True)), suggest(texts, known))
+            _store_texts(document, dict(zip((page.pk for page in batch), texts, strict=True)), suggest(texts, known))
             report(done := done + len(batch), len(waiting))
     read = list(storage.texts_of(pages_of(document)))
     if len({page.text_file_id for page, _ in read}) > 1:  # look for each batch's names in the others
         found = suggest([text for _, text in read], known)
         with transaction.atomic():
-            _suggest(reloaded(document.pk), {page.pk: text for page, text in read}, found)
+            _suggest(lock_and_reload(document.pk), {page.pk: text for page, text in read}, found)
 
 
 def _read(document: Document, content: bytes, pages: Sequence[OriginalPage]) -> list[PageText]:
@@ -72,8 +81,8 @@ def _read(document: Document, content: bytes, pages: Sequence[OriginalPage]) -> 
 
 
 @transaction.atomic
-def _keep(document: Document, texts: dict[int, PageText], found: Sequence[Suggestion]) -> None:
-    document = reloaded(document.pk)
+def _store_texts(document: Document, texts: dict[int, PageText], found: Sequence[Suggestion]) -> None:
+    document = lock_and_reload(document.pk)
     pages = list(pages_of(document).filter(pk__in=texts))
     if not pages:  # the original was removed meanwhile
         return
@@ -98,10 +107,12 @@ def _suggest(document: Document, texts: dict[int, PageText], found: Sequence[Sug
     for one in found:
         pk = order[one.page]
         if pk in pages and not any(covers(other.boxes, one.boxes) for other in there[pk]):
-            kind = one.note if one.note in DOUBTS else "・".join(filter(None, (str(one.kind.label), one.note)))
+            kind = one.note if one.note in UNLIKELY_NOTES else "・".join(filter(None, (str(one.kind.label), one.note)))
             columns = Content(one.boxes, one.text, one.before, one.after, kind, one.reading).columns(case.key)
-            if one.note in DOUBTS and columns["words_key"]:  # rejecting 山田 in 山田工業 must not reject 山田さん
-                columns["words_key"] = keyed(case.key, "doubtful", columns["words_key"])
+            if (
+                one.note in UNLIKELY_NOTES and columns["words_key"]
+            ):  # rejecting 山田 in 山田工業 must not reject 山田さん
+                columns["words_key"] = keyed_digest(case.key, "doubtful", columns["words_key"])
             marks.append(Mark(case=case, page=pages[pk], state=MarkState.SUGGESTED, is_suggested=True, **columns))
     _repeat_decisions(document, marks)
     bulk.create_all_as(marks, SYSTEM, action=_ACTION)
@@ -125,14 +136,14 @@ def _repeat_decisions(document: Document, marks: Sequence[Mark]) -> None:
                 mark.state, mark.part_key = state, part
 
 
-def _known(case: DisclosureRequest) -> Known:
+def _known_people(case: DisclosureRequest) -> KnownParties:
     """Return the personal details already known for a request, as input for redaction suggestions.
 
     They are those of the requester, the staff, the municipality and third parties, plus the words already withheld.
     """
     ours = municipality.current()
     others: list[ThirdParty | AppealParty] = [*case.third_parties.standing(), *case.appeal_parties.standing()]
-    return Known(
+    return KnownParties(
         requester=own_words(case),
         staff=tuple(filter(None, [*User.objects.values_list("name", flat=True), ours.address, ours.telephone])),
         third_parties=tuple(filter(None, (one.opened(name) for one in others for name in ("name", "address")))),

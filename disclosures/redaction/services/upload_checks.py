@@ -31,7 +31,7 @@ _ANONYMOUS = "選択したPDF"
 
 
 @dataclass(frozen=True)
-class Check:
+class UploadCheck:
     """The result of checking an uploaded PDF: its findings, or None and the job that will produce them.
 
     `folder` contains the PDF, and is None if the PDF passed immediately.
@@ -50,7 +50,7 @@ def register_jobs() -> None:
     jobs.register(FLATTEN, _work_flatten, name="交付用の写しの作成", repeatable=True, cancellable=True)
 
 
-def check_redaction(name: str, content: bytes, *, most_pages: int, actor: User) -> Check:
+def check_redaction(name: str, content: bytes, *, most_pages: int, actor: User) -> UploadCheck:
     """Check an uploaded PDF for hidden content (墨塗りの検査), starting a job if that takes too long.
 
     Raises NotPermitted or FileRefused.
@@ -65,21 +65,21 @@ def check_redaction(name: str, content: bytes, *, most_pages: int, actor: User) 
         findings = None
     if findings == []:
         note_fit(content)
-        return Check(name, findings)
+        return UploadCheck(name, findings)
     folder = PrivateFolder.create(actor)
     folder.write("original", content)
     folder.write_json("name", name)
     if findings is None:
-        return Check(name, None, folder, _start(CHECK, "墨塗りの検査", folder, actor))
+        return UploadCheck(name, None, folder, _start(CHECK, "墨塗りの検査", folder, actor))
     _keep_findings(folder, findings)
-    return Check(name, findings, folder)
+    return UploadCheck(name, findings, folder)
 
 
-def read_check(folder: PrivateFolder) -> Check:
+def read_check(folder: PrivateFolder) -> UploadCheck:
     """Return the check stored in `folder`. Its `findings` is None while the job has not finished."""
     kept = folder.read_json("findings")
     findings = None if kept is None else [_finding(**one) for one in kept]
-    return Check(folder.read_json("name"), findings, folder, copy_pages=folder.read_json("pages") or 0)
+    return UploadCheck(folder.read_json("name"), findings, folder, copy_pages=folder.read_json("pages") or 0)
 
 
 def flatten_copy(folder: PrivateFolder, *, colour: bool, mono: bool, actor: User) -> Job:

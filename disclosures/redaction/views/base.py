@@ -23,7 +23,7 @@ def find_document(request: Any, action: str, pk: int) -> Document:
     return document
 
 
-def way_to(request: Any, document: Document) -> list[str]:
+def breadcrumbs_to(request: Any, document: Document) -> list[str]:
     """Return the breadcrumbs above a document: via the request for the office, via the referral for a department."""
     case, referral = document.case, document.referral
     if rules.may(request.user, "view_request_outcome"):
@@ -35,7 +35,7 @@ def way_to(request: Any, document: Document) -> list[str]:
 
 def page_context(request: HttpRequest, document: Document) -> dict[str, Any]:
     """Return the template context common to a document's pages: the document, its title and the breadcrumbs."""
-    way = way_to(request, document)
+    way = breadcrumbs_to(request, document)
     title, url = document.opened("title"), document.get_absolute_url()
     return {"document": document, "title": title, "way": way, "way_below": [*way, "原本と写し", url]}
 
@@ -47,4 +47,4 @@ class DocumentFormView(RequestFormView):
         return find_document(self.request, self.url_name, self.kwargs["pk"])
 
     def get_breadcrumbs(self) -> list[str]:
-        return [*way_to(self.request, self.object), "原本と写し", self.object.get_absolute_url()]
+        return [*breadcrumbs_to(self.request, self.object), "原本と写し", self.object.get_absolute_url()]

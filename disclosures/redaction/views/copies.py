@@ -8,8 +8,8 @@ from django.views.decorators.http import require_GET
 
 from disclosures.models import Document
 from disclosures.redaction import storage
-from disclosures.redaction.copy_status import BURN, Draft
-from disclosures.redaction.editor_context import dismissed_of, findings_shown, proofs_of
+from disclosures.redaction.copy_status import BURN, RedactionState
+from disclosures.redaction.editor_context import findings_shown, pages_to_check, rejected_marks_of
 from disclosures.redaction.forms import ApproveCopyForm, ConfirmFindingsForm, MarkFindingsForm, ReturnCopyForm
 from disclosures.redaction.ocr_warnings import warning_for_checker
 from disclosures.redaction.page_references import page_list
@@ -41,16 +41,16 @@ def view_copy(request: Any, pk: int) -> HttpResponse:
 
 
 def _page(request: Any, document: Document, refused: Any = None) -> HttpResponse:
-    draft, may = Draft(document), rules.allowed(request.user, _ACTIONS, document)
+    draft, may = RedactionState(document), rules.allowed(request.user, _ACTIONS, document)
     context = page_context(request, document) | {"draft": draft, "may": may, "job": draft.job(BURN), "form": refused}
     if copy := draft.pending:
         note_opening(document, "原本の閲覧", actor=request.user, action="view_copy", is_daily=True)
         is_same = refused is not None and refused.data.get("digest") == copy.digest
         context |= {
             "copy": copy,
-            "proofs": proofs_of(draft),
+            "proofs": pages_to_check(draft),
             "unreadable": warning_for_checker(draft, request.user),
-            "dismissed": dismissed_of(draft),
+            "dismissed": rejected_marks_of(draft),
             "covers": "mark_findings" in may and any(one.can_be_covered for one in draft.findings),
             "findings": findings_shown(draft, copy),
             "reasons": sum(bool(one.reason) for one in draft.findings),
@@ -65,7 +65,7 @@ def _page(request: Any, document: Document, refused: Any = None) -> HttpResponse
             "approves": "approve_copy" in may and draft.may_approve(request.user),
             "ticked": refused.data.getlist("pages") if is_same else [],
             "why_not": draft.why_not_deliverable(),
-            "differs_from_letter": bool(draft.told_pages) and draft.told_pages != draft.named_pages,
+            "differs_from_letter": bool(draft.notified_pages) and draft.notified_pages != draft.named_pages,
         }
     return render_form(request, "disclosures/redaction/copy.html", context, invalid=refused is not None)
 
@@ -94,7 +94,7 @@ class ConfirmFindingsView(OnCopyPageView):
         return added if self.request.POST.get("adds_page") else "指摘を確認済にしました。"
 
     def get_next_url(self, result: None) -> str:
-        return Draft(self.object).url
+        return RedactionState(self.object).url
 
 
 class MarkFindingsView(OnCopyPageView):
@@ -111,7 +111,7 @@ class ApproveCopyView(OnCopyPageView):
     success_message = "写しの確認を完了しました。"
 
     def form_options(self) -> dict[str, Any]:
-        return {"count": len(Draft(self.object).included)}
+        return {"count": len(RedactionState(self.object).included)}
 
     def perform(self, form: Any) -> Any:
         given = form.cleaned_data
@@ -126,7 +126,7 @@ class ReturnCopyView(CopyFormView):
     success_message = "写しを差し戻しました。"
 
     def get_initial(self) -> dict[str, Any]:
-        copy = Draft(self.object).pending
+        copy = RedactionState(self.object).pending
         return {"digest": copy and copy.digest}
 
 
@@ -138,7 +138,7 @@ def copy_picture(request: Any, pk: int, number: int) -> HttpResponse:
     If `?version=` is not the current version, respond with 404 rather than show a later copy.
     """
     document = find_document(request, "copy_picture", pk)
-    copy = Draft(document).pending
+    copy = RedactionState(document).pending
     if copy is None or not 1 <= number <= copy.sheets or request.GET.get("version") not in (None, str(copy.version)):
         raise Http404
     note_opening(document, "原本の閲覧", actor=request.user, action="copy_picture", is_daily=True)

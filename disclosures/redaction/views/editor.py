@@ -11,8 +11,8 @@ from django.views.decorators.http import require_GET
 from disclosures.deadlines.office_days import OfficeDays
 from disclosures.models import Document, RequestStatus, Tone
 from disclosures.redaction import forms
-from disclosures.redaction.copy_status import BURN, READ, Draft
-from disclosures.redaction.editor_context import Screen
+from disclosures.redaction.copy_status import BURN, READ, RedactionState
+from disclosures.redaction.editor_context import EditorScreen
 from disclosures.redaction.marks import pages_of, size_of
 from disclosures.redaction.services import copies, edits, marks, originals
 from disclosures.redaction.services.access import note_opening
@@ -41,13 +41,15 @@ def edit_redaction(request: Any, pk: int) -> HttpResponse:
 
     `?page=` is the page's position, `?mark=` the selected mark, and `?part=` the withheld part for new marks.
     """
-    draft = Draft(find_document(request, "edit_redaction", pk))
+    draft = RedactionState(find_document(request, "edit_redaction", pk))
     if not draft.leaves:
         return htmx_redirect(request, draft.document)
-    return _editor(request, Screen(draft, *(parse_pk(request.GET.get(name, "")) for name in ("page", "mark", "part"))))
+    return _editor(
+        request, EditorScreen(draft, *(parse_pk(request.GET.get(name, "")) for name in ("page", "mark", "part")))
+    )
 
 
-def _editor(request: Any, screen: Screen, refused: Any = None) -> HttpResponse:
+def _editor(request: Any, screen: EditorScreen, refused: Any = None) -> HttpResponse:
     draft, selected, today = screen.draft, screen.selected, timezone.localdate()
     document, case = draft.document, draft.case
     note_opening(document, "原本の閲覧", actor=request.user, action="edit_redaction", is_daily=True)
@@ -98,22 +100,22 @@ class EditorStepView(DocumentFormView):
     def _sent(self, name: str) -> int | None:
         return parse_pk(self.request.POST.get(name, ""))
 
-    def _place(self, draft: Draft, page: int | None) -> int | None:
+    def _place(self, draft: RedactionState, page: int | None) -> int | None:
         return next((leaf.place for leaf in draft.leaves if leaf.pk == (page or self._sent("page"))), None)
 
-    def next_place(self, draft: Draft, result: Any) -> int | None:
+    def next_place(self, draft: RedactionState, result: Any) -> int | None:
         """Return the position of the page that the editor shows after this change."""
         return self._place(draft, result)
 
     def get_next_url(self, result: Any) -> str:
-        return editor_url(self.object, self.next_place(Draft(self.object), result), self._sent("part"))
+        return editor_url(self.object, self.next_place(RedactionState(self.object), result), self._sent("part"))
 
     def form_invalid(self, form: Any) -> HttpResponse:
         rules.require(self.user, "edit_redaction", self.object)
-        draft = Draft(self.object)
+        draft = RedactionState(self.object)
         if not draft.leaves:
             return htmx_redirect(self.request, self.object)
-        screen = Screen(draft, self._place(draft, None), self._sent("mark"), self._sent("part"))
+        screen = EditorScreen(draft, self._place(draft, None), self._sent("mark"), self._sent("part"))
         return _editor(self.request, screen, form)
 
 
@@ -155,7 +157,7 @@ class EditOriginalPageView(EditorStepView):
     form_class = forms.PageChangeForm
     service = marks.edit_original_page
 
-    def next_place(self, draft: Draft, result: Any) -> int | None:
+    def next_place(self, draft: RedactionState, result: Any) -> int | None:
         """Return the next unchecked page's position after a page is marked as checked; otherwise the current page's."""
         here = self._place(draft, None) or 0
         left = [leaf.place for leaf in draft.included.values() if not leaf.is_checked]

@@ -8,7 +8,7 @@ from django.views.decorators.http import require_GET
 
 from disclosures.cases.forms.parts import RemovalForm
 from disclosures.redaction import storage
-from disclosures.redaction.copy_status import READ, Draft
+from disclosures.redaction.copy_status import READ, RedactionState
 from disclosures.redaction.forms import OriginalForm
 from disclosures.redaction.marks import pages_of
 from disclosures.redaction.services import originals as services
@@ -30,7 +30,7 @@ _ACTIONS = ["attach_original", "remove_original", "edit_redaction", "view_copy",
 def view_document(request: Any, pk: int) -> HttpResponse:
     """Show a document's original files and the form for attaching another."""
     document = find_document(request, "view_document", pk)
-    draft = Draft(document)
+    draft = RedactionState(document)
     originals = document.case.originals.standing().filter(document=document)
     context = {
         "draft": draft,
@@ -71,7 +71,7 @@ def download_original(request: Any, pk: int, row: int) -> HttpResponse:
     """Download an original exactly as uploaded. It is never shown inline, because it was not checked for scripts."""
     document = find_document(request, "download_original", pk)
     original = get_object_or_404(document.originals.standing(), pk=row)
-    content = issued_pdfs.unsealed(original.file)
+    content = issued_pdfs.decrypted_content(original.file)
     note_opening(document, "原本のダウンロード", actor=request.user, action="download_original")
     return download(content, original.opened("name"), "application/octet-stream")
 

@@ -72,7 +72,7 @@ def copy_page(request: Any, key: UUID, number: int) -> HttpResponse:
 
 
 def _page(
-    request: Any, check: upload_checks.Check | None, form: RedactionForm, flatten_form: FlattenForm | None = None
+    request: Any, check: upload_checks.UploadCheck | None, form: RedactionForm, flatten_form: FlattenForm | None = None
 ) -> HttpResponse:
     flatten_form = flatten_form or FlattenForm()
     context = {"form": form, "check": check, "flatten_form": flatten_form, "lifetime": LIFETIME_WORDS}

@@ -7,7 +7,7 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 
 from disclosures.redaction import forms
-from disclosures.redaction.copy_status import Draft
+from disclosures.redaction.copy_status import RedactionState
 from disclosures.redaction.editor_context import details_of
 from disclosures.redaction.ocr_warnings import warning_about
 from disclosures.redaction.page_references import page_list
@@ -17,7 +17,7 @@ from disclosures.redaction.services.access import note_opening
 from disclosures.redaction.services.edits import AlreadyDecided
 from disclosures.redaction.views.base import DocumentFormView
 from disclosures.redaction.views.editor import editor_url
-from disclosures.redaction.withheld_parts import WithheldPart, typed_parts
+from disclosures.redaction.withheld_parts import WithheldPart, first_decision_parts
 from nerima_core.common.text import parse_pk
 from nerima_core.common.views import render_form
 from nerima_core.organization import rules
@@ -65,7 +65,7 @@ class EditPartView(AddPartView):
     @cached_property
     def part(self) -> WithheldPart:
         """The stored withheld part that the URL names. Raises Http404 if there is none."""
-        found = next((one for one in typed_parts(self.object) if one.row == self.kwargs["row"]), None)
+        found = next((one for one in first_decision_parts(self.object) if one.row == self.kwargs["row"]), None)
         if found is None:
             raise Http404
         return found
@@ -107,7 +107,7 @@ class FindWordsView(BesideEditorView):
         context = self.get_context_data(form=form)
         if words := form.cleaned_data.get("words"):
             note_opening(self.object, "原本の閲覧", actor=self.user, action="find_words", is_daily=True)
-            draft = Draft(self.object)
+            draft = RedactionState(self.object)
             hits = [(one, draft.included[one.page], None) for one in hits_in(self.object, words)]
             left = [hit for hit in hits if not hit[0].is_hidden]
             near = [one for one in near_hits_in(self.object, words) if not one.is_hidden]

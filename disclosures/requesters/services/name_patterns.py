@@ -30,7 +30,7 @@ _NUMERAL = f"[{_DIGITS}{''.join(_UNITS)}]{{1,12}}"
 _HOUSE_NUMERAL = re.compile(f"{_NUMERAL}(?=丁目|[-番号ノ]|$)|(?<=[-ノ]){_NUMERAL}")
 
 
-class Parts(IntEnum):
+class NameMatchLevel(IntEnum):
     """How readily a family or given name matches on its own. Each level includes the previous ones."""
 
     TITLED = 1  # with an honorific: 「中野さん」
@@ -61,7 +61,7 @@ def whole_keys(person: Mapping[str, str]) -> Iterator[tuple[str, str]]:
             yield from (("電話番号" if column == "phone" else "住所", key) for key in keys if key)
 
 
-def patterns(person: Mapping[str, str], level: Parts) -> Iterator[str]:
+def patterns(person: Mapping[str, str], level: NameMatchLevel) -> Iterator[str]:
     """Yield regex patterns for the person's names, addresses, phone number and birth date.
 
     They include the phone number without its area code, and parts of names as far as `level` allows.
@@ -77,14 +77,14 @@ def patterns(person: Mapping[str, str], level: Parts) -> Iterator[str]:
             yield part + _TITLES
         for part in parts if len(parts) > 1 else [whole, *guesses]:
             is_telling = len(part) >= _SHORTEST_KANA or re.search(f"[{_KANJI}]", part)
-            if level > Parts.TITLED and is_telling and not _NO_PARTS.search(part):
+            if level > NameMatchLevel.TITLED and is_telling and not _NO_PARTS.search(part):
                 yield _by_itself(part, level)
 
 
-def _by_itself(part: str, level: Parts) -> str:
+def _by_itself(part: str, level: NameMatchLevel) -> str:
     if len(part) == 1:  # 「関の母」, but not 「に関する」
         return f" {part} (?:{_PARTICLES}|(?![ァ-ン]))"
-    return part if level == Parts.ANYWHERE else f" {' ?'.join(part)}(?: |{_PARTICLES})"
+    return part if level == NameMatchLevel.ANYWHERE else f" {' ?'.join(part)}(?: |{_PARTICLES})"
 
 
 def _names(person: Mapping[str, str]) -> Iterator[list[str]]:

@@ -17,10 +17,10 @@ from django.db.models.signals import pre_save
 from disclosures.models import AppealParty, DisclosureRequest, Look, RequesterIdentity, ThirdParty
 from disclosures.models.requests import DISPOSAL_KIND, AboutRequest
 from disclosures.requesters.services import name_patterns, trail_texts
-from disclosures.requesters.services.name_patterns import Parts
+from disclosures.requesters.services.name_patterns import NameMatchLevel
 from nerima_core.history import actions
 from nerima_core.history.casekeys import CaseKeyErased
-from nerima_core.history.encrypted_texts import is_clear, keyed_columns
+from nerima_core.history.encrypted_texts import is_plaintext, keyed_columns
 from nerima_core.history.errors import DomainError
 from nerima_core.history.sealed import STAND_IN, SealedField
 from nerima_core.history.write_context import current_write
@@ -77,7 +77,7 @@ def guard(sender: Any, instance: Any, **kwargs: Any) -> None:
     """
     write = current_write()
     given = {name: sender._meta.get_field(name).value_from_object(instance).strip() for name in clear_columns(sender)}
-    texts = {name: text for name, text in given.items() if is_clear(text)}
+    texts = {name: text for name, text in given.items() if is_plaintext(text)}
     reason = write.reason if write and write.reason not in (actions.label(write.action), STAND_IN) else ""
     if write is None or not (texts or reason) or (case := _case_of(instance)) is None:
         return
@@ -111,7 +111,7 @@ def refuse_in_purpose(case: DisclosureRequest, field: str, purpose: str) -> None
 
     A part of a name passes: many purposes are the program's, which nobody can reword.
     """
-    if names_somebody(pattern_of(case, Parts.TITLED), purpose):
+    if names_somebody(pattern_of(case, NameMatchLevel.TITLED), purpose):
         _refuse({field: "理由" if field == REASON else "目的"})
 
 
@@ -121,10 +121,10 @@ def clear_texts(case: DisclosureRequest) -> Iterator[tuple[str, str, bool]]:
         rows = model.history.filter(**rows_of(model, case)).order_by()
         for row in rows.values(*clear_columns(model), "history_change_reason", "action_label").distinct():
             action, reason = row.pop("action_label"), row.pop("history_change_reason")
-            if is_clear(reason) and reason != action:
+            if is_plaintext(reason) and reason != action:
                 yield f"{action}の理由", reason, True
             for name, text in row.items():
-                if is_clear(text):
+                if is_plaintext(text):
                     yield clear_columns(model)[name], text, name in once_clear_columns(model)
 
 
@@ -139,7 +139,7 @@ def names_somebody(pattern: re.Pattern[str] | None, text: str) -> bool:
     return pattern is not None and pattern.search(name_patterns.searchable(text)) is not None
 
 
-def pattern_of(case: DisclosureRequest, level: Parts = Parts.WORDS) -> re.Pattern[str] | None:
+def pattern_of(case: DisclosureRequest, level: NameMatchLevel = NameMatchLevel.WORDS) -> re.Pattern[str] | None:
     """What names the requester, the person represented, a third party or a participant, now or before a correction.
 
     None without any, and once the request is erased. One statement.

@@ -165,7 +165,7 @@ def unproven(case: DisclosureRequest) -> list[str]:
     """
     if case.transferred_on is not None:
         return []
-    kinds = [row.kind for row in prefetches.standing(case, "proofs")]
+    kinds = [row.kind for row in prefetches.active_rows(case, "proofs")]
     papers = {(kind.proves, kind.fresh_days) for kind in kinds}
     seen = {proves for proves, _ in papers}
     # A proof of identity that must be recent is the set of 令第22条第2項: a copy with a 住民票の写し.

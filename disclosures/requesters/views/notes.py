@@ -20,7 +20,7 @@ def notes_panel(request: SignedInRequest, case: DisclosureRequest) -> dict[str, 
     A user who may not view letters, such as an auditor, sees only the notes' dates and kinds.
     """
     reads = rules.may(request.user, "view_letter")
-    return {"case_notes": [(row, opened(row, "text", reads=reads)) for row in prefetches.standing(case, "notes")]}
+    return {"case_notes": [(row, opened(row, "text", reads=reads)) for row in prefetches.active_rows(case, "notes")]}
 
 
 class NoteForm(TwoColumnForm):

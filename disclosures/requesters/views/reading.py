@@ -51,9 +51,9 @@ def documents_shown(
         return []
     own = Document.objects.filter(case=case).values_list("pk", flat=True)
     opens = set(rules.permitted(own, user, "view_document")) if user else {row.pk for row in rows}
-    attached = {one.document_id for one in prefetches.standing(case, "originals")}
+    attached = {one.document_id for one in prefetches.active_rows(case, "originals")}
     parts: dict[int, list[ShownPart]] = {}
-    for one in prefetches.standing(case, "withholdings"):
+    for one in prefetches.active_rows(case, "withholdings"):
         parts.setdefault(one.document_id, []).append(_part(one, reads=reads))
     for row in rows:
         row.has_originals, row.may_open = row.pk in attached, row.pk in opens

@@ -8,7 +8,7 @@ from django import forms
 from django.utils import timezone
 
 from incidents.cases import sharing
-from incidents.cases.forms.contractors import ask_company
+from incidents.cases.forms.contractors import add_company_field
 from incidents.cases.forms.counts import CountField
 from incidents.cases.forms.date_corrections import MovedDaysForm
 from incidents.cases.forms.facts import OPEN_QUESTIONS, UNKNOWN, IncidentForm, day_box
@@ -89,13 +89,13 @@ class ReportIncidentForm(FirstContactForm, IncidentForm, ConditionalForm):
 
     def __init__(self, *args: Any, actor: User, may_accept: bool = False, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.ask_counts()
+        self.add_count_fields()
         if may_accept:
             self.fields["accept"] = forms.BooleanField(label="報告と同時に受け付ける", required=False, initial=True)
         self.only_department: Department | None = None
         self._offer_departments(actor)
         self.order_fields(self.field_order)  # the contract is added after the declared fields
-        ask_company(self)
+        add_company_field(self)
         self.fields["noticed_on"].required = True
         self._fit_one_screen()
         self._reveal_follow_ups()
@@ -199,11 +199,11 @@ class EditIncidentForm(MovedDaysForm, ItemsForm, IncidentForm):
         super().__init__(*args, **kwargs)
         self.incident = incident
         self.other_department: Department | None = None
-        self.ask_counts(incident.quantities.filter(is_removed=False))
+        self.add_count_fields(incident.quantities.filter(is_removed=False))
         self.order_fields(self.field_order)
         self.ask_item_change(incident, "data_items")
         self.fields["outsourcing"].offer(OutsourcingVersion.owned_by([incident.department_id]))
-        ask_company(self, incident)
+        add_company_field(self, incident)
         if not for_office:
             for name in _FOR_OFFICE:
                 del self.fields[name]

@@ -11,7 +11,7 @@ from registry.records.partners.periods import periods_of
 _CONTRACT = "outsourcing"
 
 
-def ask_company(form: IncidentForm, incident: Incident | None = None) -> None:
+def add_company_field(form: IncidentForm, incident: Incident | None = None) -> None:
     """Add a required company field after the contract field, if the selected contract has had several companies."""
     periods = periods_of(_contract_key(form, incident))
     if len(periods) < 2:

@@ -85,7 +85,7 @@ class CountRow:
 
 
 class CountForm(TwoColumnForm):
-    """A form with fields for an incident's counts, which `ask_counts` adds.
+    """A form with fields for an incident's counts, which `add_count_fields` adds.
 
     `cleaned_data` then has the affected figures as "quantities" and the handled ones as "handled". The template of the
     `persons` field renders all the other count fields.
@@ -94,7 +94,7 @@ class CountForm(TwoColumnForm):
     count_names: Sequence[str] = ()
     most_count_rows = _MOST_ROWS
 
-    def ask_counts(self, stored: Iterable[Quantity] = ()) -> None:
+    def add_count_fields(self, stored: Iterable[Quantity] = ()) -> None:
         """Add the count fields to the form, with initial values from the incident's `stored` rows."""
         self.stored_counts = list(stored)
         rows = _initial_rows(self.stored_counts)
@@ -203,7 +203,7 @@ class CountForm(TwoColumnForm):
             return None
         if kind == RowKind.BREAKDOWN or (kind == RowKind.GROSS and unit in figures.PERSON_UNITS):
             unit = PERSONS
-        fault = _row_fault(kind, value, unit, whole)
+        fault = _row_error(kind, value, unit, whole)
         if fault:
             column, words = fault
             self.add_error(f"{row}_{column}", f"{self.fields[f'{row}_{column}'].label}{words}")
@@ -211,7 +211,7 @@ class CountForm(TwoColumnForm):
         return self._figure(f"{row}_value", f"{row}_certainty", unit, what)
 
 
-def _row_fault(kind: str, value: int | None, unit: str, whole: Figure | None) -> tuple[str, str] | None:
+def _row_error(kind: str, value: int | None, unit: str, whole: Figure | None) -> tuple[str, str] | None:
     """Return a count row's invalid column and the error text that follows its label, or None if the row is valid."""
     if not kind:
         return "kind", "を選択してください。"

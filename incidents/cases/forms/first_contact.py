@@ -5,7 +5,7 @@ from typing import Any
 from django import forms
 
 from incidents.cases.forms.counts import CountField
-from incidents.cases.responsible_parties import possible_makers
+from incidents.cases.responsible_parties import possible_notifiers
 from incidents.models import Audience, Certainty, Means, Quantity, Reach
 from incidents.models.quantities import total_persons
 from incidents.models.tellings import MAKERS
@@ -58,21 +58,21 @@ class FirstContactForm(TwoColumnForm):
         if "told_on" in given and not given["told_on"]:
             self.add_error("told_on", "連絡した日を入力してください。")
         if "told_persons" in given and "quantities" in given:
-            self._settle_told_persons()
+            self._resolve_told_persons()
         if "told_by" in given:
-            self._settle_told_by()
+            self._validate_told_by()
         return given
 
-    def _settle_told_by(self) -> None:
+    def _validate_told_by(self) -> None:
         given = self.cleaned_data
-        makers = possible_makers(given.get("actor", ""))
+        makers = possible_notifiers(given.get("actor", ""))
         if not makers:
             given["told_by"] = ""  # the field is hidden on the page
         elif given["told_by"] not in makers:
             names = "、".join(str(MAKERS[kind]) for kind in makers)
             self.add_error("told_by", f"連絡の実施主体（{names}）を選択してください。")
 
-    def _settle_told_persons(self) -> None:
+    def _resolve_told_persons(self) -> None:
         told = self.cleaned_data["told_persons"]
         total = total_persons(Quantity(**figure._asdict()) for figure in self.cleaned_data["quantities"])
         if total is None or total.value is None or total.certainty != Certainty.EXACT:

@@ -14,7 +14,7 @@ from incidents.cases.forms.cancellation import CancelIncidentForm
 from incidents.cases.forms.case import EditIncidentForm, LackingFactsForm, ReportIncidentForm
 from incidents.cases.initial_response import first_hour
 from incidents.cases.links import linked
-from incidents.cases.open_commitments import promises_of
+from incidents.cases.open_commitments import open_commitments_of
 from incidents.cases.services import duplicates, reversals
 from incidents.cases.services import reporting as services
 from incidents.cases.services.relations import linkable_incidents
@@ -31,7 +31,7 @@ from incidents.public_explanation.history import against_former_version
 from incidents.publication.publishing import policy_on
 from incidents.publication.views.publication import publication_panel
 from incidents.spreading.views.spreading import spreads_panel
-from incidents.statements.joint_releases import readable
+from incidents.statements.joint_releases import readable_statements
 from incidents.statements.views import statements_panel
 from incidents.timeline.views import timeline_panel
 from nerima_core.common import fiscal_year
@@ -84,7 +84,7 @@ def case_context(request: HttpRequest, incident: Incident) -> dict[str, Any]:
     tab = request.GET.get("tab") or ("duties" if "as_of" in request.GET else "steps")
     tab = tab if tab in tabs else "steps"
     papers, may = (
-        list(readable(incident, request.user).with_dispatch().select_related("key")),
+        list(readable_statements(incident, request.user).with_dispatch().select_related("key")),
         rules.allowed(request.user, _ACTIONS, incident),
     )
     for paper in papers:
@@ -109,7 +109,7 @@ def case_context(request: HttpRequest, incident: Incident) -> dict[str, Any]:
         duties = duties_of(incident, today)
         context |= {"duties": duties, "progress": IncidentProgress(incident, duties, papers, policy_on(today), may)}
         has_final = any(row.kind == StatementKind.FINAL for row in papers)
-        context["promises"] = list(promises_of(incident, request.user, has_final=has_final))
+        context["promises"] = list(open_commitments_of(incident, request.user, has_final=has_final))
     elif tab == "statements":
         context |= statements_panel(incident, papers)
     elif tab == "history":
@@ -139,7 +139,7 @@ def _history(incident: Incident, papers: Sequence[Statement], user: User) -> lis
         subjects |= {row: str(row._meta.verbose_name) for row in getattr(incident, name).all()}
     names = {paper.pk: subjects[paper] for paper in papers if paper in subjects}
     subjects |= {row: str(row._meta.verbose_name) for row in ReleasePosting.objects.filter(statement__in=list(names))}
-    own = list(history_lines.tidied(changes.entries(subjects, subjects, against_former_version)))
+    own = list(history_lines.tidy_history(changes.entries(subjects, subjects, against_former_version)))
     own = count_history.with_count_changes(own, incident)
     approvals = history_lines.without_repeats(dispatch_entries(Statement.PAPER_KIND, names, user))
     return list(merge(own, approvals, key=lambda entry: entry.when, reverse=True))

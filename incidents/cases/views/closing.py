@@ -3,12 +3,12 @@
 from typing import Any
 
 from incidents.cases.forms.measures import CloseIncidentForm
-from incidents.cases.open_commitments import Promise, promises_of
+from incidents.cases.open_commitments import Commitment, open_commitments_of
 from incidents.cases.services import reporting
 from incidents.cases.views.answering import IncidentFormView
 from incidents.duties.standing import duties_of
 from incidents.models import StatementSection
-from incidents.statements.joint_releases import readable
+from incidents.statements.joint_releases import readable_statements
 from incidents.statements.missing_facts import unlisted_measures
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.steps import UNDER_WAY
@@ -22,13 +22,13 @@ class CloseIncidentView(IncidentFormView):
     template_name = "incidents/close_incident.html"
 
     def page_context(self, form: CloseIncidentForm) -> dict[str, Any]:
-        promises = list(promises_of(self.object, self.user))
+        promises = list(open_commitments_of(self.object, self.user))
         if self.object.held_until:
-            promises.append(Promise("保留した公表の見直し", "", self.object.held_until, "", ""))
-        papers = readable(self.object, self.user)
+            promises.append(Commitment("保留した公表の見直し", "", self.object.held_until, "", ""))
+        papers = readable_statements(self.object, self.user)
         for row in papers.with_dispatch().filter(dispatch_stage__in=UNDER_WAY):
             step = "送付" if row.issued_on else "発出（終了後に発出するには、対応中に戻す必要があります）"
-            promises.append(Promise(f"{row.kind_name}の{step}", "", None, "確認", row.get_absolute_url()))
+            promises.append(Commitment(f"{row.kind_name}の{step}", "", None, "確認", row.get_absolute_url()))
         standing = papers.filter(status__in=(PaperStatus.DRAFT, PaperStatus.ISSUED), is_destroyed=False)
         sections = StatementSection.objects.filter(statement__in=standing, key="measures")
         return {

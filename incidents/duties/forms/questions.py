@@ -31,7 +31,7 @@ class DutyQuestionsForm(OptimisticLockForm):
     def __init__(self, *args: Any, incident: Incident, duties: Duties, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.duties = duties
-        self.doubted = _doubted_facts(incident, duties)
+        self.doubted = _facts_to_recheck(incident, duties)
         incident = copy(incident)
         for name in self.doubted:
             setattr(incident, name, None)
@@ -89,7 +89,7 @@ class DutyQuestionsForm(OptimisticLockForm):
         return {"facts": facts, "replies": replies, "lock": given["lock"]}
 
 
-def _doubted_facts(incident: Incident, duties: Duties) -> list[str]:
+def _facts_to_recheck(incident: Incident, duties: Duties) -> list[str]:
     """Return the names of the yes/no facts that were answered "no" before more data items were added to
     the incident.
     """

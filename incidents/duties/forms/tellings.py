@@ -5,7 +5,7 @@ from typing import Any
 from django import forms
 
 from incidents.cases.forms.facts import day_box
-from incidents.cases.responsible_parties import possible_makers
+from incidents.cases.responsible_parties import possible_notifiers
 from incidents.duties.services.tellings import TELLING_FIELDS
 from incidents.keeping import LETTER
 from incidents.models import ActorKind, Audience, Incident, Means, Reach, Telling
@@ -65,7 +65,7 @@ class EditTellingForm(TwoColumnForm):
             for name in ("audience", "commission", "told_on", "means"):
                 del self.fields[name]
         names_contractor = bool(incident.outsourcing_id or incident.partner_id)
-        makers = possible_makers(incident.actor, names_contractor=names_contractor)
+        makers = possible_notifiers(incident.actor, names_contractor=names_contractor)
         if stored := self.initial.get("made_by"):  # it can be put right after the 発生元 was
             makers = [*makers, ActorKind.WARD, stored]
         if makers:

@@ -8,7 +8,7 @@ from django.db import transaction
 
 from incidents.duties.asking import knowing
 from incidents.duties.notice_groups import EXCUSED
-from incidents.duties.severity import by_the_facts
+from incidents.duties.severity import severity_from_facts
 from incidents.duties.standing import duties_of
 from incidents.follow_up_notices.services import record_exemption
 from incidents.models import DutyAnswer, DutyReply, Incident, Measure
@@ -168,7 +168,7 @@ def settle_severity(incident: Incident, *, is_serious: bool, reason: str, lock: 
             "含む場合は、先に事故の「特定個人情報」を修正してください。"
         )
     replies = dict(incident.duty_answers.values_list("head", "reply"))
-    found = by_the_facts(incident, incident.quantities.filter(is_removed=False), replies)
+    found = severity_from_facts(incident, incident.quantities.filter(is_removed=False), replies)
     incident.is_serious, incident.serious_reason = is_serious, reason
     incident.serious_ground = found.ground if found else ""
     return incident.store_as(actor, action="settle_severity", reason=reason)

@@ -96,7 +96,7 @@ def remove_telling(row: Telling, *, reason: str, actor: Actor) -> Telling:
 def sendings_of(incident: Incident) -> dict[int, Dispatch]:
     """Return the Dispatch of each sent paper that has a line, by the key of that line."""
     dispatches = Dispatch.objects.filter(kind=Statement.PAPER_KIND, case=incident.pk, options__has_key="telling")
-    return {dispatch.options["telling"]: dispatch for dispatch in dispatches if dispatch.counts_from}
+    return {dispatch.options["telling"]: dispatch for dispatch in dispatches if dispatch.effective_sent_on}
 
 
 def _require_room(row: Telling, on: date, own: int = 0) -> None:

@@ -16,7 +16,7 @@ from incidents.models import Audience, Incident, IncidentStatus, Telling
 from incidents.statements.report_contacts import KINDS, interim_report_lines, owed_laws_of, report_contacts
 from nerima_core.common.municipality import localize
 from nerima_core.common.views import requested_date
-from nerima_core.dispatches.forms import ISSUING, LEFT
+from nerima_core.dispatches.forms import ALREADY_SENT, ISSUING
 from nerima_core.organization import rules
 from nerima_core.web.forms import ReasonForm
 
@@ -46,7 +46,7 @@ def _way_to_enter(request: HttpRequest, contact: Telling | None) -> str:
         messages.warning(request, localize("情報公開課が確認して登録するまで、報告済みには数えません。"))
         return ""
     messages.warning(request, "まだ報告済みには数えていません。続けて、報告済みの書類として登録してください。")
-    query = {ISSUING: LEFT, "kind": kind, "contact": contact.pk, "law": "" if laws[1:] else laws[0]}
+    query = {ISSUING: ALREADY_SENT, "kind": kind, "contact": contact.pk, "law": "" if laws[1:] else laws[0]}
     return reverse("draft_statement", args=[incident.pk], query=query)
 
 

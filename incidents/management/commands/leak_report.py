@@ -77,8 +77,8 @@ class Command(ProjectCommand):
 def _require_binding(heads: Sequence[breach_rules.ReportCriterion], body: Body) -> None:
     laws = breach_rules.LAWS_OF[body]
     if foreign := "、".join(head.code for head in heads if head.law not in laws):
-        usable = "、".join(head.code for head in breach_rules.HEADS if head.law in laws)
-        why = breach_rules.OUTSIDE_68.get(body, "")
+        usable = "、".join(head.code for head in breach_rules.REPORT_CRITERIA if head.law in laws)
+        why = breach_rules.ARTICLE_68_EXEMPTIONS.get(body, "")
         raise CommandError(f"「{foreign}」は、この所管には使えません。{why}指定できる号：{usable}", returncode=USAGE)
 
 

@@ -16,7 +16,7 @@ from incidents.models.choices import Harm
 from incidents.models.incidents import HARMS
 from incidents.public_explanation.audience_texts import PUBLIC, differences
 from incidents.public_explanation.services import put_on_page
-from incidents.public_explanation.status import explanation_status, require_account
+from incidents.public_explanation.status import explanation_status, require_explanation
 from incidents.public_explanation.versions import PublicExplanation
 from incidents.publication.publishing import (
     UPDATED,
@@ -104,7 +104,7 @@ def decide_publication(
 
 def _correct(incident: Incident, published_on: date | None, on: date, actor: Actor) -> str:
     """Return the action, by which the public page tells a 訂正 from an update that makes nothing false."""
-    version = require_account(incident)
+    version = require_explanation(incident)
     former_day = incident.published_on
     if published_on is not None:
         _set_day(incident, published_on, on)
@@ -240,7 +240,7 @@ def _check_way(incident: Incident, way: str, ground: str, on: date) -> None:
 
 
 def _publish(incident: Incident, day: date, on: date, actor: Actor, action: str) -> Incident:
-    put_on_page(require_account(incident), actor=actor, action=action)
+    put_on_page(require_explanation(incident), actor=actor, action=action)
     _set_day(incident, day, on)
     return incident.store_as(actor, action=action)
 

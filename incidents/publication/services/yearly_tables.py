@@ -9,7 +9,7 @@ from django.db import transaction
 from django.urls import reverse
 
 from incidents.models import IncidentStatus, YearlyTable
-from incidents.public_explanation.status import unready
+from incidents.public_explanation.status import with_unready_explanation
 from incidents.publication import yearly
 from incidents.publication.sheets import CODE, as_it_stands
 from incidents.statements.staff_names import require_no_staff_names
@@ -110,7 +110,7 @@ def _unready(year: int, lines: Sequence[yearly.Line]) -> list[Blocker]:
         if line.incident.status == IncidentStatus.REPORTED
     ]
     accepted = yearly.worded(year).exclude(status=IncidentStatus.REPORTED)
-    unconfirmed = unready(list(accepted.select_related("kind")))
+    unconfirmed = with_unready_explanation(list(accepted.select_related("kind")))
     if numbers := [f"{line.number}番" for line in lines if line.incident in unconfirmed]:
         named = "、".join(numbers[:_MOST_NAMED]) + (f"など{len(numbers)}件" if numbers[_MOST_NAMED:] else "")
         faults.append(

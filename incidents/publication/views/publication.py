@@ -18,7 +18,7 @@ from incidents.cases.views.answering import (
     with_parts,
 )
 from incidents.models import Incident, PublicationPolicy, StatementKind
-from incidents.public_explanation.status import explanation_status, standings_of
+from incidents.public_explanation.status import explanation_status, explanation_statuses
 from incidents.public_explanation.versions import PublicExplanation
 from incidents.publication import publishing
 from incidents.publication.forms.publication import DecidePublicationForm, PublishBatchForm, PublishForm
@@ -149,12 +149,14 @@ def publish_batch(request: HttpRequest) -> HttpResponse:
     visible = rules.permitted(Incident.objects.all(), request.user, "publish_batch")
     found = publishing.waiting(visible, period) if period else visible.none()
     rows = list(with_parts(found))
-    standings = standings_of(rows)
+    standings = explanation_statuses(rows)
     for row in rows:
         row.standing = standings[row.pk]
-    if list_exports.asked(request):
+    if list_exports.requested_format(request):
         columns = [column.for_export() for column in BATCH_COLUMNS]
-        return list_exports.answer(request, list_exports.of("まとめて公表する事故", columns, rows, today), found)
+        return list_exports.export_response(
+            request, list_exports.of("まとめて公表する事故", columns, rows, today), found
+        )
     form = PublishBatchForm(request.POST or None, waiting=rows)
     stale = None
     try:

@@ -55,7 +55,7 @@ class LayoutForm(StepForm):
         super().__init__(*args, **kwargs)
         self.stored: Layout = {**layout.as_mapping(), "lock": layout.lock}
         self.sheet = for_layout(layout.code)
-        self.stored_faults = layout_validation.faults_of(self.stored)
+        self.stored_faults = layout_validation.layout_errors(self.stored)
         self.items = items_of(self.stored)
         self.paths: dict[str, Path] = {}
         self._groups: dict[str, list[str]] = {}
@@ -88,7 +88,7 @@ class LayoutForm(StepForm):
             return []
         return [
             (f"{{{name}}}", meaning_of(self.sheet, self.stored, name))
-            for name in layout_validation.places_of(self.stored)
+            for name in layout_validation.placeholder_names(self.stored)
         ]
 
     def typed(self) -> Layout:
@@ -113,7 +113,7 @@ class LayoutForm(StepForm):
             if not self._text(first := next(iter(row.values()))).strip():
                 self.add_error(first, f"{self.fields[first].label}を入力してください。")
         for path, fault in (
-            layout_validation.dropped(self.stored, layout) | layout_validation.faults_of(layout)
+            layout_validation.removed_essentials(self.stored, layout) | layout_validation.layout_errors(layout)
         ).items():
             self.add_error(names.get(path), fault)
         for name in set(names.values()).intersection(self.changed_data):
@@ -144,10 +144,10 @@ class LayoutForm(StepForm):
             self._add(group_of(path), name, self._field(path, text))
             if path == _TITLE and self._offers_draft_mark():
                 self.initial["draft_mark"] = self.stored["draft_mark"]
-                self._add(group_of(path), "draft_mark", _tick("標題に「（案）」を付ける"))
+                self._add(group_of(path), "draft_mark", _checkbox("標題に「（案）」を付ける"))
             if len(path) > 3 and path[2] in removable and last_of_item.get(path[2]) == path:
                 item = label_of(self.sheet, self.stored, path).rpartition("の")[0]
-                self._add(group_of(path), f"remove-{path[2]}", _tick(f"{item}を削除する"))
+                self._add(group_of(path), f"remove-{path[2]}", _checkbox(f"{item}を削除する"))
 
     def _add_items(self) -> None:
         for number, row in enumerate(self._new_rows(), start=1):
@@ -163,8 +163,8 @@ class LayoutForm(StepForm):
     def _field(self, path: Path, text: str) -> PartField:
         lines = sum(len(line) // _LINE + 1 for line in text.split("\n"))
         is_long = path not in _LIMITS and (lines > 1 or path[-1] in {"text", "lead"})
-        usual = layout_validation.default_places(self.stored["code"], path)
-        places = [_explained(name, meaning_of(self.sheet, self.stored, name)) for name in usual]
+        usual = layout_validation.default_placeholders(self.stored["code"], path)
+        places = [_placeholder_help(name, meaning_of(self.sheet, self.stored, name)) for name in usual]
         is_heading = self.items is not None and path[-1] == "heading"
         is_name = is_heading or path[1:2] in {("labels",), ("options",), ("items",)}
         return PartField(
@@ -203,9 +203,9 @@ class LayoutForm(StepForm):
         return str(field.to_python(self[name].value())[: field.max_length])
 
 
-def _explained(place: str, meaning: str) -> tuple[str, str]:
+def _placeholder_help(place: str, meaning: str) -> tuple[str, str]:
     return place, "" if place == meaning else f"：{meaning}"
 
 
-def _tick(label: str) -> forms.BooleanField:
+def _checkbox(label: str) -> forms.BooleanField:
     return forms.BooleanField(label=label, required=False)

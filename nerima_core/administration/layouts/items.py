@@ -13,7 +13,7 @@ _ADDED = "added"
 
 
 @dataclass(frozen=True)
-class Items:
+class EditableItems:
     """An editable list of items in a layout's wording.
 
     `name` is the list's key in the wording. `fields` maps each key of a new item to its label.
@@ -57,12 +57,12 @@ class Items:
 
 
 _BY_SHEET = {
-    "letter": Items("sections", {"heading": "見出し", "text": "文"}),
-    "checklist": Items("items", {"text": "文"}),
+    "letter": EditableItems("sections", {"heading": "見出し", "text": "文"}),
+    "checklist": EditableItems("items", {"text": "文"}),
 }
 
 
-def items_of(layout: Layout) -> Items | None:
+def items_of(layout: Layout) -> EditableItems | None:
     """Return the definition of the layout's editable item list, or None if its items are fixed."""
     items = _BY_SHEET.get(for_layout(layout["code"]).code)
     listed = items and layout_parts.at(layout, ("wording", items.name))

@@ -14,7 +14,7 @@ from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from nerima_core.printing.catalog import Layout
 from nerima_core.printing.layout_parts import PRINTED
-from nerima_core.printing.layout_validation import faults_of_parts
+from nerima_core.printing.layout_validation import part_errors
 from nerima_core.printing.models import SheetLayout
 from nerima_core.printing.seeds import OWN_LETTER, is_own_letter
 
@@ -29,12 +29,12 @@ def edit_layout(
     StaleEdit, ValidationError.
     """
     rules.require_action(actor, "edit_layout")
-    versions = _locked(layout.code)
+    versions = _locked_versions(layout.code)
     layout = next(one for one in versions if one.pk == layout.pk)
     if lock != layout.lock:
         raise StaleEdit(layout)
     if not layout.holds_on(valid_from or date.min):
-        raise ValidationError({"valid_from": _outside(layout)})
+        raise ValidationError({"valid_from": _outside_period_message(layout)})
     _adopt(versions, actor, on)
     if all(getattr(layout, name) == texts[name] for name in PRINTED):
         return layout
@@ -48,7 +48,7 @@ def edit_layout(
 def adopt_layout(layout: SheetLayout, *, actor: Actor, on: date) -> SheetLayout:
     """Mark the layout as adopted (採用): the office accepts its default wording. Repeating this changes nothing."""
     rules.require_action(actor, "adopt_layout")
-    _adopt(_locked(layout.code), actor, on)
+    _adopt(_locked_versions(layout.code), actor, on)
     return layout
 
 
@@ -56,8 +56,8 @@ def adopt_layout(layout: SheetLayout, *, actor: Actor, on: date) -> SheetLayout:
 def adopt_all_layouts(*, actor: Actor, on: date) -> int:
     """Adopt (採用) every listed layout that is not adopted yet and has no invalid text, and return how many."""
     rules.require_action(actor, "adopt_all_layouts")
-    waiting = [one for one in listed(on) if one.adopted_on is None and not faults_of_parts(one.as_mapping())]
-    return sum(_adopt(_locked(layout.code), actor, on) for layout in waiting)
+    waiting = [one for one in listed(on) if one.adopted_on is None and not part_errors(one.as_mapping())]
+    return sum(_adopt(_locked_versions(layout.code), actor, on) for layout in waiting)
 
 
 @transaction.atomic
@@ -67,7 +67,7 @@ def undo_adoption(layout: SheetLayout, *, reason: str, actor: Actor, on: date) -
     Raises DomainError if the layout is not adopted or has been edited, and ReasonRequired.
     """
     rules.require_action(actor, "undo_adoption")
-    adopted = [one for one in _locked(layout.code) if one.adopted_on and on < (one.valid_to or date.max)]
+    adopted = [one for one in _locked_versions(layout.code) if one.adopted_on and on < (one.valid_to or date.max)]
     if not adopted or is_edited(layout.code):
         raise DomainError("取り消せるのは、初期値のまま採用した様式だけです。文言の誤りは、編集で訂正してください。")
     for one in adopted:
@@ -88,7 +88,7 @@ def create_own_letter(*, texts: Layout, valid_from: date, reason: str = "", acto
     Raises ValidationError.
     """
     rules.require_action(actor, "create_own_letter")
-    _locked(OWN_LETTER)  # so that two concurrent calls do not pick the same number
+    _locked_versions(OWN_LETTER)  # so that two concurrent calls do not pick the same number
     pattern = own_letter_pattern(on)
     if pattern.valid_from and valid_from < pattern.valid_from:
         raise ValidationError(
@@ -107,7 +107,7 @@ def end_own_letter(layout: SheetLayout, *, actor: Actor, on: date) -> SheetLayou
     Letters dated up to that day still find their layout. Raises DomainError for a built-in layout.
     """
     rules.require_action(actor, "end_own_letter")
-    last = _locked(layout.code)[-1]
+    last = _locked_versions(layout.code)[-1]
     if not is_own_letter(last.code):
         raise DomainError("使用を終了できるのは、追加した独自の通知書だけです。")
     if last.valid_to is None:
@@ -116,7 +116,7 @@ def end_own_letter(layout: SheetLayout, *, actor: Actor, on: date) -> SheetLayou
     return last
 
 
-def _locked(code: str) -> list[SheetLayout]:
+def _locked_versions(code: str) -> list[SheetLayout]:
     """Lock and return all versions of the layout with this code.
 
     They are read twice, because the locking query misses a version that was added while it waited for the lock.
@@ -140,11 +140,11 @@ def _write(layout: SheetLayout, texts: Layout, actor: Actor, action: str, reason
     layout.revised_at = timezone.now()
     layout.full_clean()
     layout.require_essentials()
-    _refuse_namesake(layout)
+    _require_unique_title(layout)
     return layout.save_as(actor, action=action, reason=reason)
 
 
-def _refuse_namesake(layout: SheetLayout) -> None:
+def _require_unique_title(layout: SheetLayout) -> None:
     """Raise ValidationError if the layout is a custom letter and another one in use has the same title.
 
     Users pick custom letters by title. The check also prevents a double submission from creating a duplicate.
@@ -156,7 +156,7 @@ def _refuse_namesake(layout: SheetLayout) -> None:
         )
 
 
-def _outside(layout: SheetLayout) -> str:
+def _outside_period_message(layout: SheetLayout) -> str:
     return (
         f"使用開始日は、この版の期間（{layout.period}）の中の日にしてください。"
         "他の期間の文言は、「版」の一覧からその版を開いて編集します。"

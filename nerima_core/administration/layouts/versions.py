@@ -10,7 +10,7 @@ from django.db.models import QuerySet
 from nerima_core.common import municipality
 from nerima_core.organization import features
 from nerima_core.printing.catalog import all_sheets
-from nerima_core.printing.layout_validation import faults_of_parts
+from nerima_core.printing.layout_validation import part_errors
 from nerima_core.printing.models import SheetLayout
 from nerima_core.printing.seeds import OWN_LETTER, seeds_of
 
@@ -50,9 +50,9 @@ def own_letter_pattern(day: date) -> SheetLayout:
     return in_use_or_next(versions, day) if versions else SheetLayout(**seeds_of(OWN_LETTER)[0])
 
 
-def wrong_versions(versions: Iterable[SheetLayout]) -> list[SheetLayout]:
+def invalid_versions(versions: Iterable[SheetLayout]) -> list[SheetLayout]:
     """Return the layout versions that contain an invalid text, such as one with a placeholder that cannot be filled."""
-    return [one for one in versions if faults_of_parts(one.as_mapping())]
+    return [one for one in versions if part_errors(one.as_mapping())]
 
 
 def _ward_of(layout: SheetLayout) -> str | None:

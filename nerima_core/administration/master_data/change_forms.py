@@ -13,7 +13,7 @@ from nerima_core.common.formfields import WholeDateField
 from nerima_core.organization.edit_effects import CONFIRMED
 from nerima_core.web.forms import ECHO, Section
 
-_OF_THE_CHANGE = ("effective_on", "later_periods", REASON, CONFIRMED)
+_CHANGE_FIELDS = ("effective_on", "later_periods", REASON, CONFIRMED)
 _CARRIES_ON = {"change": True, "keep": False}
 
 
@@ -36,7 +36,7 @@ class ChangeForm(MasterForm):
         if self.is_first and not self.master.may_stay_undecided:
             self._ask_every_question()
         elif occasion and occasion.fields:
-            self.folded = self.fields.keys() - {*occasion.fields, *_OF_THE_CHANGE}
+            self.folded = self.fields.keys() - {*occasion.fields, *_CHANGE_FIELDS}
         self._add_own_fields()
 
     def explain_fallbacks(self) -> None:

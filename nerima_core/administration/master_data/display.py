@@ -13,7 +13,7 @@ from django.utils.text import Truncator
 
 from nerima_core.administration.master_data.forms import REASON, form_for
 from nerima_core.administration.master_data.registry import Group, Master, Occasion, all_masters
-from nerima_core.common.field_values import one_text
+from nerima_core.common.field_values import comparable_text
 from nerima_core.common.templatetags.ui import chip
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
@@ -104,12 +104,12 @@ def may_be_ended(master: Master, row: Any, today: date) -> bool:
     return master.is_endable and state_of(row, today) != "終了"
 
 
-def terms_of(master: Master, row: Any) -> list[tuple[str, str]]:
+def labelled_values(master: Master, row: Any) -> list[tuple[str, str]]:
     """Return `(label, display text)` for each model field that the row's form shows."""
     stored = {field.name for field in row._meta.fields} - {REASON}
     fields = [field for field in form_for(master)(instance=row).visible_fields() if field.name in stored]
     return [
-        (str(field.label), _YES_OR_NO[value] if isinstance(value := field.value(), bool) else one_text(field))
+        (str(field.label), _YES_OR_NO[value] if isinstance(value := field.value(), bool) else comparable_text(field))
         for field in fields
     ]
 

@@ -15,7 +15,7 @@ from nerima_core.common.inclusive_end_dates import LastDayForm
 from nerima_core.organization.edit_effects import CONFIRMED, ConfirmingForm
 from nerima_core.organization.feature_fields import hide_settings
 from nerima_core.organization.features import is_on
-from nerima_core.web.forms import field_of
+from nerima_core.web.forms import form_field_for
 
 REASON = "change_reason"  # the same field name as in the admin's forms
 _LAST = ("position", "valid_from", "valid_to", "source_note", REASON, CONFIRMED)
@@ -100,7 +100,7 @@ def form_for(
     own = getattr(master.form, "Meta", None)
     fields = master.fields or getattr(own, "fields", "__all__")
     meta = type(
-        "Meta", (own,) if own else (), {"model": master.model, "fields": fields, "formfield_callback": field_of}
+        "Meta", (own,) if own else (), {"model": master.model, "fields": fields, "formfield_callback": form_field_for}
     )
     bases = (base,) if master.form is forms.ModelForm else (base, master.form)
     notes = {"valid_from": "空欄のときは当初から"} | dict(

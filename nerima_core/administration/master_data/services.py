@@ -10,7 +10,7 @@ from django.db import transaction
 from django.db.models import Max
 
 from nerima_core.administration.master_data.registry import Master
-from nerima_core.administration.master_data.timelines import DatedRow, Timeline, as_new, rows_of
+from nerima_core.administration.master_data.timelines import DatedRow, Timeline, rows_of, unsaved_copy
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError, ReasonRequired, StaleEdit
 from nerima_core.organization import rules
@@ -120,7 +120,7 @@ def change_setting(
     effects = []
     if current and current.valid_from != on:
         _save_period(current, {"valid_to": on}, master, actor, reason)
-        changed = as_new(changed)
+        changed = unsaved_copy(changed)
     for row in (changed, *later_rows):
         effects += _save_period(row, changes, master, actor, reason)
     require_confirmed(effects, confirmed)

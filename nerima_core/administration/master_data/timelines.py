@@ -34,7 +34,7 @@ def rows_of(master: Master, row: DatedRow) -> QuerySet:
     return rows.filter(**{name: row.serializable_value(name) for name in master.series})
 
 
-def present_row(master: Master, today: date) -> DatedRow | None:
+def current_row(master: Master, today: date) -> DatedRow | None:
     """Return the row that a change of the setting starts from, or None if the user must choose one.
 
     For a table that is a single setting with no row in force, return an unsaved row with the initial values.
@@ -75,13 +75,13 @@ class Timeline:
         if current := self.row_on(day):
             rest = copy(current)
         else:
-            rest = as_new(self.shown)
+            rest = unsaved_copy(self.shown)
             rest.valid_to = next((row.valid_from for row in self.rows_after(day)), None)
         rest.valid_from = day
         return rest
 
 
-def as_new(row: DatedRow) -> DatedRow:
+def unsaved_copy(row: DatedRow) -> DatedRow:
     """Return an unsaved copy of the row, without its primary key."""
     fields = [field for field in row._meta.concrete_fields if not field.primary_key]
     return type(row)(**{field.attname: getattr(row, field.attname) for field in fields})

@@ -21,7 +21,7 @@ from nerima_core.web.forms import StepForm, date_field, textarea_field
 
 MOST_ROWS = 600  # keeps the cells within the limit on the fields of one request
 BLANK_ROWS = 30
-SHOWN_FAULTS = 50
+MAX_ERRORS_SHOWN = 50
 
 
 class TableWidget(RowsWidget):
@@ -76,9 +76,9 @@ class MovesForm(StepForm):
         reader = LineReader(rows, on or timezone.localdate())
         skips = bool(data.get("skips_unknown"))
         if skips and (unknown := [row for row in rows if reader.is_unknown(row)]):
-            names = "、".join(row["name"] or row["number"] for row in unknown[:SHOWN_FAULTS])
+            names = "、".join(row["name"] or row["number"] for row in unknown[:MAX_ERRORS_SHOWN])
             self.notes.append(
-                f"登録のない職員の{len(unknown):,}行を除外しました：{names}{'ほか' * (len(unknown) > SHOWN_FAULTS)}"
+                f"登録のない職員の{len(unknown):,}行を除外しました：{names}{'ほか' * (len(unknown) > MAX_ERRORS_SHOWN)}"
             )
             if len(rows) > MOST_ROWS:  # otherwise keep them on the page, so that a typo can be corrected
                 rows = [row for row in rows if not reader.is_unknown(row)]
@@ -95,10 +95,10 @@ class MovesForm(StepForm):
             self.notes += reader.notes
             plan = Plan(self.lines, on, actor=self.actor)
             faults = reader.faults or plan.faults or ([] if plan.details else [NOTHING_MOVES])
-            for fault in faults[:SHOWN_FAULTS]:
+            for fault in faults[:MAX_ERRORS_SHOWN]:
                 self.add_error("rows", fault)
-            if len(faults) > SHOWN_FAULTS:
-                self.add_error("rows", f"ほかに{len(faults) - SHOWN_FAULTS:,}行の誤りがあります。")
+            if len(faults) > MAX_ERRORS_SHOWN:
+                self.add_error("rows", f"ほかに{len(faults) - MAX_ERRORS_SHOWN:,}行の誤りがあります。")
             self.plan = plan
         return data
 
@@ -123,7 +123,7 @@ class MovesForm(StepForm):
             return []
         if not rows:
             self.add_error(field, "見出しの下に、異動者の行がありません。")
-        self.notes += notes[:SHOWN_FAULTS]
+        self.notes += notes[:MAX_ERRORS_SHOWN]
         return rows
 
     def _show(self, rows: list[Row]) -> None:

@@ -10,7 +10,7 @@ from nerima_core.common.text import name_key
 from nerima_core.exchange.cells import Day
 from nerima_core.exchange.columns import Column
 from nerima_core.exchange.importing.column_mapping import Headings
-from nerima_core.exchange.importing.workbook_reader import ParsedImport, understand
+from nerima_core.exchange.importing.workbook_reader import ParsedImport, parse_workbooks
 from nerima_core.exchange.options import LeftOut, Options
 from nerima_core.exchange.rosters import NAMES, NOUNS, NUMBERS, SIGN_IN_NAMES, with_division
 
@@ -32,7 +32,7 @@ NO_HEADINGS = (
 )
 
 
-def _sided(label: str, nouns: Sequence[str], sides: Sequence[str]) -> Column:
+def _qualified_column(label: str, nouns: Sequence[str], sides: Sequence[str]) -> Column:
     """Return a column that matches headings with an old or new qualifier, such as 「新所属」 or 「所属（新）」.
 
     The columns for the old side are declared too, so that they are never mistaken for the new ones.
@@ -49,7 +49,7 @@ _READ = [
     Column("kind", "区分", also=("異動区分", "発令区分", "異動種別", "種別", "異動事由", "事由")),
     Column("on", "発令日", Day(), also=("異動日", "異動の日")),
     *(
-        _sided(prefix + label, nouns, sides)
+        _qualified_column(prefix + label, nouns, sides)
         for label, nouns in NOUNS.items()
         for prefix, sides in (("新", _NEW), ("旧", _OLD), ("", ()))
     ),
@@ -77,7 +77,7 @@ def read_file(name: str, content: bytes) -> tuple[list[Row], list[str]]:
     book = read_as_seen(name, content)
     if not any(sheet.rows for sheet in book.sheets):
         raise TableError("表にデータがありません。")
-    found = understand([book], _READ, Options())
+    found = parse_workbooks([book], _READ, Options())
     # If the list has both 新所属 (new department) and a plain 所属, the plain one is the old department, and the plain
     # 部 (division) and 職名 (job title) are the old ones too.
     sides = ("新",) if "新所属" in found.labels and "所属" in found.labels else ("新", "")

@@ -8,7 +8,7 @@ from datetime import date, timedelta
 from django.core.exceptions import ValidationError
 
 from nerima_core.administration.staff_moves.personnel_lists import COLUMNS, Row
-from nerima_core.common.text import control_fault, name_key
+from nerima_core.common.text import control_character_error, name_key
 from nerima_core.common.wareki import format_date
 from nerima_core.exchange.cells import day_of
 from nerima_core.exchange.departments import DepartmentBook
@@ -21,7 +21,7 @@ from nerima_core.organization.staff_moves.plans import StaffMoveLine
 LONGEST = 200  # maximum characters in a cell
 _RETIRES = re.compile("退職|辞職|退任|任期満了|^終了$")
 _GOES_OUT = re.compile("派遣|出向|転出|休職")  # the person leaves, unless the row names a department
-_BESIDES = re.compile("兼務|兼任|併任|兼")
+_CONCURRENT_POST = re.compile("兼務|兼任|併任|兼")
 _MOVES = re.compile("異動|転任|転入|転出|配置換|昇任|昇格|降任|採用|再任用|復職|復帰|留任|継続")
 _NOBODY = {"未定", "ナシ", "無", "-"}  # "no successor", as normalized by `name_key`
 
@@ -43,7 +43,7 @@ class LineReader:
             self.users[user.username] = user
             self.by_number[_number_key(user.username)].append(user)
             self.by_name[name_key(user.name)].append(user)
-        numbers = {sign_in_name(row["number"]) for row in rows if not control_fault(row["number"])} - {""}
+        numbers = {sign_in_name(row["number"]) for row in rows if not control_character_error(row["number"])} - {""}
         self.listed = {number: name for one in followers() for number, name in one.known(numbers, on).items()}
 
     def is_unknown(self, row: Row) -> bool:
@@ -67,7 +67,7 @@ class LineReader:
 
     def _line(self, row: Row, place: int) -> StaffMoveLine:
         for column in COLUMNS:
-            if fault := control_fault(row[column.name]):
+            if fault := control_character_error(row[column.name]):
                 raise ValueError(f"「{column.label}」に{fault}")
             if len(row[column.name]) > LONGEST:
                 raise ValueError(f"「{column.label}」は{LONGEST}文字以内で入力してください。")
@@ -82,7 +82,7 @@ class LineReader:
             department,
             role,
             successor=self._successor(row["successor"]) if user else None,
-            keeps=department is not None and bool(_BESIDES.search(kind)),
+            keeps=department is not None and bool(_CONCURRENT_POST.search(kind)),
             is_title=is_title,
             number=number if number in self.listed else "",
             name=self.listed.get(number, ""),
@@ -159,7 +159,7 @@ class LineReader:
             raise ValueError(
                 "異動先を入力してください。退職などで担当がなくなる場合は、区分を「退職」または「終了」にします。"
             )
-        if kind and (re.search("解|免", kind) or not (_MOVES.search(kind) or _BESIDES.search(kind))):
+        if kind and (re.search("解|免", kind) or not (_MOVES.search(kind) or _CONCURRENT_POST.search(kind))):
             raise ValueError(
                 "区分は、「異動」「兼務」「退職」「終了」のいずれかにしてください。兼務を解く場合は、残る所属を「異動」で入力します。"
             )

@@ -11,7 +11,7 @@ from django.urls import reverse
 from nerima_core.administration import initial_passwords
 from nerima_core.common.views import download
 from nerima_core.files.private import LIFETIME_WORDS, Expired
-from nerima_core.organization.initial_passwords import needs_approval, waiting
+from nerima_core.organization.initial_passwords import needs_approval, users_needing_password
 from nerima_core.web.forms import StepForm, textarea_field
 from nerima_core.web.service_views import ServiceFormView
 
@@ -60,7 +60,7 @@ class IssueFirstPasswordsView(ServiceFormView):
 
     def page_context(self, form: Any) -> dict[str, Any]:
         """Add the number and first few names of the users who would get a password, and notes for the issuer."""
-        names = list(waiting().exclude(pk=self.user.pk).values_list("name", flat=True))
+        names = list(users_needing_password().exclude(pk=self.user.pk).values_list("name", flat=True))
         return {
             "count": len(names),
             "names": names[:_NAMED],

@@ -11,7 +11,7 @@ from django.utils.safestring import SafeString
 
 from nerima_core.administration.layouts import services
 from nerima_core.administration.layouts.forms import LayoutForm
-from nerima_core.administration.layouts.versions import in_use_or_next, listed, own_letter_pattern, wrong_versions
+from nerima_core.administration.layouts.versions import in_use_or_next, invalid_versions, listed, own_letter_pattern
 from nerima_core.common.templatetags.ui import chip
 from nerima_core.printing import layout_validation
 from nerima_core.printing.catalog import for_layout
@@ -83,7 +83,7 @@ class LayoutListView(ListView):
 
     def get_queryset(self) -> list[_Row]:
         """Return a row per layout: invalid ones first and ended ones last, with letters first within each rank."""
-        wrong = {one.code for one in wrong_versions(SheetLayout.objects.all())}
+        wrong = {one.code for one in invalid_versions(SheetLayout.objects.all())}
         rows = [_Row.of(layout, self.today, is_wrong=layout.code in wrong) for layout in listed(self.today)]
         self.counts = {("state", state): sum(row.state == state for row in rows) for state in _STATES}
         return sorted(rows, key=lambda row: (_RANKS.get(row.state, 0), not row.layout.code.startswith("letter-")))
@@ -102,7 +102,7 @@ class LayoutListView(ListView):
         return {"defaults": self.counts["state", "default"]}
 
 
-class _OfLayout(ServiceView):
+class _LayoutView(ServiceView):
     """The base view for the layout whose code is in the URL. It uses the version in `?version=`, else today's."""
 
     list_page = ("様式", "layout_list")
@@ -118,7 +118,7 @@ class _OfLayout(ServiceView):
         return next(asked, None) or in_use_or_next(self.versions, self.today)
 
 
-class EditLayoutView(_OfLayout, ServiceFormView):
+class EditLayoutView(_LayoutView, ServiceFormView):
     """The layout editor (様式の編集).
 
     A POST with `preview` saves nothing. It returns only the preview to htmx, and otherwise the whole page.
@@ -149,7 +149,7 @@ class EditLayoutView(_OfLayout, ServiceFormView):
 
     def page_context(self, form: LayoutForm) -> dict[str, Any]:
         """Add the preview, the layout's versions and state, and which actions are available."""
-        layout, wrong = self.object, wrong_versions(self.versions)
+        layout, wrong = self.object, invalid_versions(self.versions)
         return _preview(form) | {
             "is_new": layout.code == OWN_LETTER,
             "row": _Row.of(layout, self.today, is_wrong=layout in wrong),
@@ -176,14 +176,14 @@ class CreateOwnLetterView(EditLayoutView):
         """Pass no row to the service, because the template layout itself is not changed."""
 
 
-class AdoptLayoutView(_OfLayout, ActionView):
+class AdoptLayoutView(_LayoutView, ActionView):
     """Adopts a layout's default wording (様式の採用)."""
 
     service = services.adopt_layout
     success_message = "様式「{object.name}」を採用しました。"
 
 
-class UndoAdoptionView(_OfLayout, ServiceFormView):
+class UndoAdoptionView(_LayoutView, ServiceFormView):
     """Undoes the adoption of a layout (様式の採用の取消し), given a reason."""
 
     form_class = ReasonForm
@@ -192,7 +192,7 @@ class UndoAdoptionView(_OfLayout, ServiceFormView):
     submit_label = "取消し"
 
 
-class EndOwnLetterView(_OfLayout, ActionView):
+class EndOwnLetterView(_LayoutView, ActionView):
     """Ends the use of a custom letter (独自の通知書)."""
 
     service = services.end_own_letter
@@ -220,7 +220,7 @@ def _preview(form: LayoutForm) -> dict[str, Any]:
     """
     layout = {**form.typed()}
     layout["title"] = layout["title"] or "（標題）"
-    found = layout_validation.faults_of(layout)
+    found = layout_validation.layout_errors(layout)
     return {
         "problems": layout_validation.in_words(layout, found),
         "fragment": layout_validation.try_sample(layout_validation.without_braces(layout, found)),

@@ -13,7 +13,7 @@ from nerima_core.administration.master_data.change_forms import ChangeForm
 from nerima_core.administration.master_data.forms import form_for
 from nerima_core.administration.master_data.registry import Occasion, all_masters
 from nerima_core.administration.master_data.services import change_setting
-from nerima_core.administration.master_data.timelines import DatedRow, Timeline, present_row
+from nerima_core.administration.master_data.timelines import DatedRow, Timeline, current_row
 from nerima_core.administration.views.masters import EditMasterView
 from nerima_core.common.text import parse_pk
 from nerima_core.common.wareki import format_date
@@ -50,7 +50,7 @@ class ChangeMasterView(EditMasterView):
         """
         key = parse_pk(self.request.POST.get("row") or self.request.GET.get("row", ""))
         if key is None:
-            return present_row(self.master, self.today)
+            return current_row(self.master, self.today)
         row: DatedRow = get_object_or_404(display.visible_rows(self.master, self.user), pk=key)
         return row
 

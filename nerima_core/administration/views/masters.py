@@ -117,7 +117,7 @@ class MasterDetailView(MasterMixin, generic.View):
             "row": row,
             "state": display.state_chip(row, self.today) if master.has_period else "",
             "may_end": display.may_be_ended(master, row, self.today),
-            "terms": display.terms_of(master, row),
+            "terms": display.labelled_values(master, row),
             "links": master.links(row) if master.links else (),
             "entries": changes.entries([row]),
         }

@@ -22,7 +22,7 @@ from nerima_core.organization.forms import HandOverForm, ReorganizeForm, StandIn
 from nerima_core.organization.models import Assignment, Department, OrganizationChange
 from nerima_core.signin.ldap import comparison
 from nerima_core.signin.presenting import directory_note
-from nerima_core.web.columns import Column, words_column
+from nerima_core.web.columns import Column, text_list_column
 from nerima_core.web.error_handling import errors_to_form
 from nerima_core.web.filters import SearchFilter
 from nerima_core.web.last_day_columns import last_day_column
@@ -49,7 +49,7 @@ class OnADayListView(ListView):
         return super().get_queryset().as_of(self.day)
 
     def get_empty(self) -> dict[str, str]:
-        return self.nothing_on_the_day("条件に該当するデータはありません")
+        return self.empty_message_for_day("条件に該当するデータはありません")
 
     def page_context(self, page: ListPage) -> dict[str, Any]:
         may = {f"may_{action}": rules.may(self.user, action) for action in ("hand_over", "edit_organization")}
@@ -72,7 +72,7 @@ class DepartmentListView(OnADayListView):
         Column("責任者の職名", "head_title"),
         Column("設置日", "valid_from", "num"),
         last_day_column(Department),
-        words_column("承継", _ties),
+        text_list_column("承継", _ties),
     ]
     filters = [SearchFilter(label="組織または上位の組織の名称で検索", fields=("name", "parent__name"))]
 

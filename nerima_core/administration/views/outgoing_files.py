@@ -11,7 +11,7 @@ from nerima_core.files import purposes
 from nerima_core.files.gate import exposures, services
 from nerima_core.files.gate.forms import ClearanceForm, ConclusionForm
 from nerima_core.files.gate.originals import needs_original
-from nerima_core.files.gate.queries import FlaggedFile, flagged, needs_inspection
+from nerima_core.files.gate.queries import FlaggedFile, flagged_files, needs_inspection
 from nerima_core.files.models import ExposureReview, FileInspection, StoredFile
 from nerima_core.files.services import may_read
 from nerima_core.history.errors import DomainError
@@ -86,7 +86,7 @@ class ReviewExposuresView(ServiceFormView):
 def _lines(review: ExposureReview) -> list[Context]:
     """Return the review's stored exposures, each with a `state` that says how its file is currently released."""
     uploads = StoredFile.objects.in_bulk([line["file"] for line in review.exposures])
-    by_content = {(file.stored.digest, file.stored.purpose): file.state for file in flagged(uploads.values())}
+    by_content = {(file.stored.digest, file.stored.purpose): file.state for file in flagged_files(uploads.values())}
     states = {key: by_content.get((stored.digest, stored.purpose), "") for key, stored in uploads.items()}
     return [line | {"state": states.get(line["file"], "")} for line in review.exposures]
 

@@ -66,7 +66,7 @@ class CancelChangeView(ServiceFormView):
         return change
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        obstacle = "" if form.non_field_errors() else cancellations.obstacle(self.object, self.today)
+        obstacle = "" if form.non_field_errors() else cancellations.cancellation_blocker(self.object, self.today)
         answers = cancellation_shown.send(None, change=self.object, user=self.user)
         return {"obstacle": obstacle, "notes": [words for _, words in answers if words]}
 

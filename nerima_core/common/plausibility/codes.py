@@ -24,7 +24,7 @@ _EXPONENT_FROM = 12  # digits
 _SHOWN_DIGITS = 6
 
 
-def shape_doubt(code: str) -> str:
+def conversion_warning(code: str) -> str:
     """Return a warning if the code looks like a date or number that a spreadsheet converted it to; otherwise ""."""
     if _DATE.fullmatch(code):
         return f"「{code}」：表計算ソフトが、番号を日付に変換した可能性があります。"
@@ -77,4 +77,4 @@ class KnownCodes:
             )
         if code.isdecimal() and not code.startswith("0") and len(code) < self._width:
             return f"「{code}」：登録済みの番号より桁が少なく、表計算ソフトで先頭の0が消えた可能性があります。"
-        return shape_doubt(code)
+        return conversion_warning(code)

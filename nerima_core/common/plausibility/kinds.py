@@ -58,7 +58,7 @@ _NO_SYLLABLE = (
     "[｡-ﾟ](?:(?<![ｳｶ-ﾄﾊ-ﾎ])ﾞ|(?<![ﾊ-ﾎ])ﾟ|(?<![ｷｼﾁﾆﾋﾐﾘﾃﾌﾞﾟ])[ｬｭｮ]|(?<![ｲｳｸｼﾁﾂﾃﾄﾌﾞ])[ｧ-ｫ]|(?<=[､･]).[､･].[､･]|[\uf8f0-\uf8f3])"
 )
 # Patterns for long texts match a character first and look behind afterwards, which is several times faster.
-_DOUBTS = (
+_WARNING_PATTERNS = (
     (_ANY, _NO_SYLLABLE, _GARBLED),
     (_NAMES, r"\A(?:[｣ｰ-ﾏ][｡-ﾟ・] ?){3,}\Z|､.､|ｦ(?<!ｶｦ)", _GARBLED),  # misread EUC-JP bytes of common kanji and kana
     (_PARTIES, r"\A(?:[ｰ-ﾏ][｡-ﾟ・] ?)+[ｰ-ﾚ･・]?\Z", _GARBLED),  # even a few such pairs; the last may be cut
@@ -118,7 +118,7 @@ def normalised(text: str, kind: ValueKind) -> str:
     return text if is_explained else (_RAISED_MARK if kind is ValueKind.TEXT else _MARK).sub("", text)
 
 
-def _is_debris(text: str) -> bool:
+def _is_mojibake(text: str) -> bool:
     """Return whether the text looks like another encoding misread as CP932.
 
     The signs are half-width kana together with more rare kanji than common characters.
@@ -130,16 +130,16 @@ def _is_debris(text: str) -> bool:
 
 
 @cache
-def _doubts_of(kind: ValueKind) -> list[tuple[re.Pattern[str], str]]:
-    return [(re.compile(pattern, re.MULTILINE), words) for kinds, pattern, words in _DOUBTS if kind in kinds]
+def _warning_patterns_for(kind: ValueKind) -> list[tuple[re.Pattern[str], str]]:
+    return [(re.compile(pattern, re.MULTILINE), words) for kinds, pattern, words in _WARNING_PATTERNS if kind in kinds]
 
 
 @lru_cache(maxsize=4096)  # a column repeats its values
-def doubt(text: str, kind: ValueKind) -> str:
+def implausibility_warning(text: str, kind: ValueKind) -> str:
     """Return a Japanese warning that quotes the suspicious part of the value, or "" if it is plausible for its kind."""
-    if _MISREAD.search(text.encode("cp932", "ignore")) or _is_debris(text):
+    if _MISREAD.search(text.encode("cp932", "ignore")) or _is_mojibake(text):
         return f"「{' '.join(text[:30].split())}」：{_GARBLED}"
-    for pattern, words in _doubts_of(kind):
+    for pattern, words in _warning_patterns_for(kind):
         if found := pattern.search(text):
             around = text[max(found.start() - 20, 0) : found.start() + 30]
             return f"「{' '.join(around.split())}」：{words}"

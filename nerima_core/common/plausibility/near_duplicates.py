@@ -8,7 +8,7 @@ from nerima_core.common.text import name_key
 # Characters that look alike, and small kana.
 _LOOKALIKES = str.maketrans("力口二夕卜工才一ァィゥェォッャュョヅヂヶガ", "カロニタトエオ-アイウエオツヤユヨズジケケ")
 # applied after _LOOKALIKES
-_IDLE = re.compile(r"[\W_ノ]|及ビ|オヨビ|(?<=.)(?:ニ関スル|ニ係ル)?(?:業務|事務|フアイル)$")
+_IGNORED = re.compile(r"[\W_ノ]|及ビ|オヨビ|(?<=.)(?:ニ関スル|ニ係ル)?(?:業務|事務|フアイル)$")
 # Characters that distinguish sibling units and branches: 第二課, 東部支所, 都市整備部 and 都市整備課.
 _TELLING = re.compile("[0-9a-z一二三四五六七八九十甲乙丙東西南北上中下前後新旧大小部課局室係所]")
 _IN_LOANWORD = re.compile("(?<=[ァ-ヶ]{2})[ァ-ヶ](?=[ァ-ヶ]{2})")  # names never differ here on purpose
@@ -16,7 +16,7 @@ _SHORTEST = 5  # in shorter names, one character makes a different word: 収納�
 _TELLING_PERSONS, _SHORTEST_PERSON = re.compile("[0-9a-z]"), 3  # 大田 for 太田 counts as a typo
 
 
-class Twins:
+class NearDuplicateIndex:
     """An index of names for finding near-duplicates.
 
     `bare` strips what does not identify a name, such as a legal form.
@@ -64,5 +64,5 @@ def _shapes(key: str) -> list[str]:
     Separators between digits are kept, so that 1-11 differs from 11-1.
     """
     key = re.sub(r"(?<=\d)\W+(?=\d)", "x", key)
-    shape = _IDLE.sub("", re.sub("(?<![ァ-ヶ力口夕卜工])一", "1", key).translate(_LOOKALIKES))
+    shape = _IGNORED.sub("", re.sub("(?<![ァ-ヶ力口夕卜工])一", "1", key).translate(_LOOKALIKES))
     return [shape, *(shape[: one.start()] + shape[one.end() :] for one in _IN_LOANWORD.finditer(shape[:40]))]

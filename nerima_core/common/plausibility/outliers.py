@@ -30,7 +30,7 @@ def is_page_mark(text: str) -> bool:
     return len(text) < 80 and bool(_PAGE_NUMBER.fullmatch(text) or ("。" not in text and _BESIDE_WORDS.search(text)))
 
 
-def running_key(text: str) -> str:
+def running_header_key(text: str) -> str:
     """Return a key that is equal for a running header on every page, ignoring page numbers and "continued" (続き)."""
     return re.sub(r"\(?続キ\)?|\(?ツヅキ\)?", "", name_key(_PAGE_NUMBER.sub("", text)))
 

@@ -35,16 +35,16 @@ _NODE_BYTES = 64  # this much text takes no more memory than one node
 _PARSER = {"encoding": "utf-8", "resolve_entities": False, "remove_comments": True, "remove_pis": True}
 
 
-def is_locked(content: bytes) -> bool:
+def is_password_protected(content: bytes) -> bool:
     """Return whether the content is a password-protected Office file: an OLE container with an
     EncryptedPackage stream.
     """
     return content.startswith(OLE) and _LOCKED in content
 
 
-def refuse_locked(content: bytes) -> None:
+def reject_password_protected(content: bytes) -> None:
     """Raise TableError if the content is a password-protected Office file."""
-    if is_locked(content):
+    if is_password_protected(content):
         raise TableError("パスワードで保護されたExcelファイルです。パスワードを外して保存し直してください。")
 
 

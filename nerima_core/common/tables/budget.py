@@ -16,7 +16,7 @@ def too_large(limit: str) -> str:
 
 
 _MERGED = "結合されたセルが多すぎます（{most:,}個まで）。結合を解除するか、ファイルを分けてください。"
-_REFUSALS: dict[Kind, str] = {
+_MESSAGES: dict[Kind, str] = {
     "unpacked": too_large("展開後{megabytes:,}MB"),
     "nodes": too_large("内部の要素は{most:,}個"),
     "elements": too_large("行、段落、書式などは{most:,}個"),
@@ -66,7 +66,7 @@ class Budget:
         self._left[kind] -= amount
         if self._left[kind] < 0:
             allowed = self._allowed[kind]
-            words = _REFUSALS[kind].format(most=allowed, megabytes=allowed // limits.MEGABYTE)
+            words = _MESSAGES[kind].format(most=allowed, megabytes=allowed // limits.MEGABYTE)
             raise OverBudget(words, is_final=allowed - self._left[kind] > self._most[kind])
 
 

@@ -35,22 +35,22 @@ def in_cp932(text: str) -> bool:
         return False
 
 
-def twinned(text: str) -> str:
+def with_windows_forms(text: str) -> str:
     """Replace JIS and Mac characters with their Windows equivalents (〜 → ～, − → －, か゛ → が)."""
     return _VOICED.sub(lambda pair: unicodedata.normalize("NFC", pair[0]), text).translate(_TWINS)
 
 
 def twins(text: str) -> Iterator[tuple[str, str]]:
-    """Yield `(character, Windows equivalent)` for each character of the text that `twinned` replaces."""
+    """Yield `(character, Windows equivalent)` for each character of the text that `with_windows_forms` replaces."""
     for found in _TWINNED.findall(text):
-        if (form := twinned(found)) != found:
+        if (form := with_windows_forms(found)) != found:
             yield found, form
 
 
 def units(text: str) -> Iterator[tuple[str, str]]:
     """Yield each character with its CP932 form: itself, itself without its variation selector, or 〓.
 
-    The text should already have passed through `twinned`.
+    The text should already have passed through `with_windows_forms`.
     """
     for unit in _UNITS.findall(text):
         yield unit, next((form for form in (unit, unit[0]) if in_cp932(form)), GETA)
@@ -60,12 +60,12 @@ def cp932_form(text: str) -> str:
     """Return the text as it would be after a CP932 export and re-import. The function is idempotent."""
     if in_cp932(text):
         return text
-    return "".join(form for _, form in units(twinned(text)))
+    return "".join(form for _, form in units(with_windows_forms(text)))
 
 
 def lost_in_cp932(texts: Iterable[str]) -> list[str]:
     """Return the distinct characters of the texts that would become 〓 in a CP932 file, in order of appearance."""
-    forms = (pair for text in texts if not in_cp932(text) for pair in units(twinned(text)))
+    forms = (pair for text in texts if not in_cp932(text) for pair in units(with_windows_forms(text)))
     return list(dict.fromkeys(unit for unit, form in forms if form == GETA != unit))
 
 
@@ -79,7 +79,7 @@ def same_text(stored: str, cell: str, encoding: str) -> bool:
     return before == after or (encoding == "cp932" and cp932_form(before) == after)
 
 
-def odd_characters(columns: list[str], rows: Iterable[tuple[object, list[str]]]) -> list[str]:
+def private_use_warnings(columns: list[str], rows: Iterable[tuple[object, list[str]]]) -> list[str]:
     """Return warnings about user-defined characters (外字) in the rows.
 
     They are imported as they are, but only their source system knows what they mean.

@@ -27,7 +27,7 @@ from nerima_core.common.tables.budget import Budget
 from nerima_core.common.tables.controls import with_controls
 from nerima_core.common.tables.datatypes import TableError
 from nerima_core.common.tables.excel_layout import COLUMN, MAIN, MERGE, ROW, WORKBOOK, SheetLayout, Workbook
-from nerima_core.common.tables.formula_escaping import unguard
+from nerima_core.common.tables.formula_escaping import unescape_formula
 from nerima_core.common.tables.sheets import NOTHING, Book, NonCellContent, NonCellKind, SheetBuilder, SheetRow
 from nerima_core.common.tables.values import moment_text, number_text
 
@@ -55,7 +55,7 @@ class _Rich(NamedTuple):
 
     text: str
     left: tuple[str, ...]
-    unread: str = ""  # unexplained superscript or subscript text, from `superscripts.rendered`
+    unread: str = ""  # unexplained superscript or subscript text, from `superscripts.to_plain_text`
 
 
 def read(name: str, content: bytes, budget: Budget | None = None) -> Book:
@@ -174,7 +174,7 @@ class _Reader:
         elif not typed:
             return ""
         elif kind in ("n", "d", "b"):
-            if number_formats.is_unread(style.number_format):
+            if number_formats.is_unsupported_format(style.number_format):
                 self._note(NonCellKind.FORMAT, style.number_format)
             return self._number(typed, kind, style)
         else:
@@ -220,12 +220,12 @@ class _Reader:
             elif part.tag == _RUN:
                 inner = {one.tag: one for one in part}
                 text = inner[_TEXT].text or "" if _TEXT in inner else ""
-                text = symbols.shown(text, excel_styles.symbol_font(inner[_FONT])) if _FONT in inner else text
-                if _FONT in inner and (level := excel_styles.level(inner[_FONT])):
+                text = symbols.to_unicode(text, excel_styles.symbol_font(inner[_FONT])) if _FONT in inner else text
+                if _FONT in inner and (level := excel_styles.vertical_alignment(inner[_FONT])):
                     levels[len(runs)] = level
                 runs.append((text, excel_styles.is_struck(inner[_FONT]) if _FONT in inner else None))
         if levels:
-            texts, unread = superscripts.rendered([(run, levels.get(at, "")) for at, (run, _) in enumerate(runs)])
+            texts, unread = superscripts.to_plain_text([(run, levels.get(at, "")) for at, (run, _) in enumerate(runs)])
             runs = [(run, own) for run, (_, own) in zip(texts, runs, strict=True)]
         text = _unescaped("".join([run for run, _ in runs]))
         self.budget.spend("characters", len(text))
@@ -238,10 +238,10 @@ class _Reader:
 
 def _styled(value: str | _Rich, style: excel_styles.Style) -> str | _Rich:
     if isinstance(value, str):
-        return number_formats.shown_text(symbols.shown(value, style.symbol_font), style.number_format)
+        return number_formats.shown_text(symbols.to_unicode(value, style.symbol_font), style.number_format)
     # The cell's font applies only to the first run; the other runs have their own.
     text, *left = (
-        number_formats.shown_text(symbols.shown(one[:1], style.symbol_font) + one[1:], style.number_format)
+        number_formats.shown_text(symbols.to_unicode(one[:1], style.symbol_font) + one[1:], style.number_format)
         for one in (value.text, *value.left)
     )
     return _Rich(text, tuple(left), value.unread)
@@ -249,4 +249,4 @@ def _styled(value: str | _Rich, style: excel_styles.Style) -> str | _Rich:
 
 def _unescaped(text: str) -> str:
     limits.check_text(len(text))
-    return unguard(_ESCAPED.sub(lambda code: chr(int(code[1], 16)), text) if "_x" in text else text)
+    return unescape_formula(_ESCAPED.sub(lambda code: chr(int(code[1], 16)), text) if "_x" in text else text)

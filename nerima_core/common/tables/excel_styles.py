@@ -48,7 +48,7 @@ def symbol_font(font: Any) -> str:
     return next(filter(symbols.is_symbol_font, names), "")
 
 
-def level(font: Any) -> str:
+def vertical_alignment(font: Any) -> str:
     """Return the vertical alignment in a run's `rPr` element, such as "superscript" or "subscript", or ""."""
     return next((str(one.get("val", "")) for one in font.iterchildren(f"{MAIN}vertAlign")), "")
 

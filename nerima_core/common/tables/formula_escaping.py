@@ -12,18 +12,20 @@ _TO_GUARD = re.compile(f"'*[{_BEGINS_A_FORMULA}]")
 _GUARDED = re.compile(f"'+[{_BEGINS_A_FORMULA}]")
 
 
-def guard(text: str) -> str:
+def escape_formula(text: str) -> str:
     """Prefix an apostrophe to a text that a spreadsheet would run as a formula: `=1+1` → `'=1+1`,
     `'=1+1` → `''=1+1`.
     """
     return f"'{text}" if _TO_GUARD.match(text) else text
 
 
-def guard_typed(text: str) -> str:
-    """Escape a text for a cell whose type is already "string": add an apostrophe only if `unguard` would remove one."""
+def escape_string_cell(text: str) -> str:
+    """Escape a text for a cell whose type is already "string": add an apostrophe only if
+    `unescape_formula` would remove one.
+    """
     return f"'{text}" if _GUARDED.match(text) else text
 
 
-def unguard(text: str) -> str:
+def unescape_formula(text: str) -> str:
     """Remove the apostrophe that escapes a formula-like text: `'=1+1` → `=1+1`. Any other text is unchanged."""
     return text[1:] if _GUARDED.match(text) else text

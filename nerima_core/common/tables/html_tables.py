@@ -7,7 +7,7 @@ from html.parser import HTMLParser
 from nerima_core.common.tables import limits, superscripts
 from nerima_core.common.tables.budget import Budget
 from nerima_core.common.tables.datatypes import TableError
-from nerima_core.common.tables.formula_escaping import unguard
+from nerima_core.common.tables.formula_escaping import unescape_formula
 from nerima_core.common.tables.sheets import Book, Merge, NonCellContent, NonCellKind, SheetBuilder, SheetRow
 
 _NO_TABLE = (
@@ -124,10 +124,12 @@ class _Parser(HTMLParser):
     def _end_cell(self, table: _Table) -> None:
         if table.runs:
             row = table.rows[-1]
-            shown, unread = superscripts.rendered([(text, level) for text, _, level in table.runs])
+            shown, unread = superscripts.to_plain_text([(text, level) for text, _, level in table.runs])
             table.asides += [NonCellContent(NonCellKind.RAISED, unread, row.number, table.at)] * bool(unread)
             texts = "".join(shown), "".join(text for text, run in zip(shown, table.runs, strict=True) if not run[1])
-            whole, left = (unguard("\n".join(filter(None, map(str.strip, text.split("\n"))))) for text in texts)
+            whole, left = (
+                unescape_formula("\n".join(filter(None, map(str.strip, text.split("\n"))))) for text in texts
+            )
             row.cells[table.at] = whole
             if left != whole:
                 row.unstruck = {**row.unstruck, table.at: left}

@@ -102,7 +102,7 @@ def around_text(code: str) -> list[str] | None:
 
 
 @lru_cache(maxsize=256)
-def is_unread(code: str) -> bool:
+def is_unsupported_format(code: str) -> bool:
     """Return whether the number format is not fully supported, so that `shown_number` may differ from
     Excel's display.
     """
@@ -207,7 +207,7 @@ def _moment(value: float, section: _Section, epoch: datetime) -> str:
     if "m" in codes and (not set(codes) & set("er") or names & {"mmm", "mmmm", "mmmmm"}):
         trail = "".join(text for _, text in section.parts).partition("月")[2]
         return f"{moment.year}年{moment.month}月{trail}"
-    return _in_part(moment, section)
+    return _partial_date_text(moment, section)
 
 
 def _clock(value: float, section: _Section) -> str:
@@ -231,7 +231,7 @@ def whole_day(moment: datetime, lead: str = "", trail: str = "") -> str:
     return (_DATE_WORDS.sub("", lead) + moment_text(moment) + _DATE_WORDS.sub("", trail)).strip()
 
 
-def _in_part(moment: datetime, section: _Section) -> str:
+def _partial_date_text(moment: datetime, section: _Section) -> str:
     """Format a date whose number format shows only a year, fiscal year or month. Add the era if the format omits it."""
     era = era_of(moment.date())
     year, literals = era.year_of(moment.year), "".join(text for _, text in section.parts)

@@ -14,7 +14,7 @@ from nerima_core.common.tables import archives, limits, number_formats, old_exce
 from nerima_core.common.tables.budget import Budget, metered
 from nerima_core.common.tables.controls import with_controls
 from nerima_core.common.tables.datatypes import TableError
-from nerima_core.common.tables.formula_escaping import unguard
+from nerima_core.common.tables.formula_escaping import unescape_formula
 from nerima_core.common.tables.sheets import NOTHING, Book, Merge, NonCellContent, NonCellKind, SheetBuilder, SheetRow
 
 _BROKEN = (
@@ -124,10 +124,10 @@ def _texts(book: Any, cell: Any, runs: list[tuple[int, int]]) -> tuple[str, str,
         runs = [(0, style.font_index), *runs]
         ends = [*(start for start, _ in runs[1:]), None]
         parts = [(cell.value[start:end], book.font_list[font]) for (start, font), end in zip(runs, ends, strict=True)]
-        levels = [(symbols.shown(text, font.name), _LEVELS.get(font.escapement, "")) for text, font in parts]
-        shown, unread = superscripts.rendered(levels)
+        levels = [(symbols.to_unicode(text, font.name), _LEVELS.get(font.escapement, "")) for text, font in parts]
+        shown, unread = superscripts.to_plain_text(levels)
         kept = [one for one, (_, font) in zip(shown, parts, strict=True) if not font.struck_out]
-        text, left = (number_formats.shown_text(unguard("".join(one)), code) for one in (shown, kept))
+        text, left = (number_formats.shown_text(unescape_formula("".join(one)), code) for one in (shown, kept))
         return text, left, NonCellContent(NonCellKind.RAISED, unread)
     if cell.ctype == xlrd.XL_CELL_BOOLEAN:
         text = number_formats.shown_text("TRUE" if cell.value else "FALSE", code)
@@ -136,4 +136,4 @@ def _texts(book: Any, cell: Any, runs: list[tuple[int, int]]) -> tuple[str, str,
     else:
         text = number_formats.shown_number(cell.value, code, MAC_EPOCH if book.datemode else WINDOWS_EPOCH)
     left = "" if book.font_list[style.font_index].struck_out else text
-    return text, left, NonCellContent(NonCellKind.FORMAT, code * number_formats.is_unread(code))
+    return text, left, NonCellContent(NonCellKind.FORMAT, code * number_formats.is_unsupported_format(code))

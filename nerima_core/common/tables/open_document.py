@@ -14,7 +14,7 @@ from nerima_core.common.tables import archives, limits, number_formats, superscr
 from nerima_core.common.tables.budget import Budget
 from nerima_core.common.tables.controls import UNREAD, Control, with_controls
 from nerima_core.common.tables.datatypes import TableError
-from nerima_core.common.tables.formula_escaping import unguard
+from nerima_core.common.tables.formula_escaping import unescape_formula
 from nerima_core.common.tables.sheets import NOTHING, Book, Merge, NonCellContent, NonCellKind, SheetBuilder, SheetRow
 
 OFFICE, STYLE, TABLE, TEXT, FORM, DRAW = (
@@ -67,7 +67,7 @@ class _Reader:
         for table, within in groupby(elements, lambda one: archives.ancestor(one, f"{TABLE}table")):
             if table is None:
                 for style in within:
-                    self._learn(style)
+                    self._record_style(style)
             else:
                 self._add(table, within)
 
@@ -89,7 +89,7 @@ class _Reader:
             ),
         )
 
-    def _learn(self, style: Any) -> None:
+    def _record_style(self, style: Any) -> None:
         for properties in style:
             if any(properties.get(f"{STYLE}text-line-through-{name}", "none") != "none" for name in ("style", "type")):
                 self.struck.add(style.get(f"{STYLE}name"))
@@ -113,20 +113,20 @@ class _Reader:
                 if one.get(f"{TABLE}visibility", "visible") != "visible":
                     self.hidden_columns.update(range(first, min(column, limits.MAX_COLUMNS)))
             elif one.tag == _SHAPES:
-                self._floating(one, 0, None)
+                self._collect_floating_objects(one, 0, None)
             elif one.tag in _BOXES:
                 is_ticked = one.get(f"{FORM}current-state") == "checked" or one.get(f"{FORM}current-selected") == "true"
                 key = one.get(f"{FORM}id") or one.get("{http://www.w3.org/XML/1998/namespace}id")
                 self.boxes[key] = is_ticked, one.get(f"{FORM}label", "")
 
-    def _floating(self, parent: Any, row: int, column: int | None) -> None:
+    def _collect_floating_objects(self, parent: Any, row: int, column: int | None) -> None:
         """Collect the comments, form controls and shapes under `parent`.
 
         `column` is None for objects that are anchored to the page and not to a cell.
         """
         for one in parent:
             if one.tag == f"{DRAW}g":
-                self._floating(one, row, column)
+                self._collect_floating_objects(one, row, column)
             elif one.tag == f"{DRAW}control":
                 box = self.boxes.get(one.get(f"{DRAW}control"))
                 if box and column is not None:
@@ -161,7 +161,7 @@ class _Reader:
             times = _count(cell, "columns-repeated")
             text, left = self._texts(cell, number, at) if len(cell) or cell.get(f"{OFFICE}date-value") else ("", "")
             if len(cell) > 1 or (len(cell) and cell[0].tag != f"{TEXT}p"):
-                self._floating(cell, number, at)
+                self._collect_floating_objects(cell, number, at)
             if text:
                 limits.check_columns(at + times)
                 cells += [""] * (at - len(cells)) + [text] * times
@@ -182,7 +182,7 @@ class _Reader:
         lines = [self._runs(paragraph, is_struck, font, []) for paragraph in cell if paragraph.tag == f"{TEXT}p"]
         limits.check_text(sum(len(run[0]) for line in lines for run in line))
         for line in lines if self.levels else ():
-            texts, unread = superscripts.rendered([(run, level) for run, _, level in line])
+            texts, unread = superscripts.to_plain_text([(run, level) for run, _, level in line])
             line[:] = [(text, *run[1:]) for text, run in zip(texts, line, strict=True)]
             self.asides += [NonCellContent(NonCellKind.RAISED, unread, row, column)] * bool(unread)
         text = "\n".join("".join(run[0] for run in line) for line in lines)
@@ -195,9 +195,9 @@ class _Reader:
                 self.asides.append(
                     NonCellContent(NonCellKind.FORMAT, text, row, column)
                 )  # the value has more digits than the cell shows
-            return unguard(text), "" if is_struck else unguard(text)
+            return unescape_formula(text), "" if is_struck else unescape_formula(text)
         left = "\n".join("".join(run for run, struck, _ in line if not struck) for line in lines)
-        return unguard(text), unguard(left)
+        return unescape_formula(text), unescape_formula(left)
 
     def _runs(self, element: Any, is_struck: bool, font: str, runs: list[_Run]) -> list[_Run]:
         """Append the text runs of `element` and its descendants to `runs`, and return `runs`."""
@@ -207,9 +207,11 @@ class _Reader:
         self.budget.spend("nodes", _NODE_COST + len(blanks))
         font = self.fonts.get(name, "") if (name := element.get(f"{TEXT}style-name")) else font
         text, level = element.text or "", self.levels.get(name, "")
-        runs.append((blanks + (symbols.shown(text, font) if font else text), is_struck, level))
+        runs.append((blanks + (symbols.to_unicode(text, font) if font else text), is_struck, level))
         for child in element:
-            self._runs(child, is_struck, font, runs).append((symbols.shown(child.tail or "", font), is_struck, level))
+            self._runs(child, is_struck, font, runs).append(
+                (symbols.to_unicode(child.tail or "", font), is_struck, level)
+            )
         return runs
 
 

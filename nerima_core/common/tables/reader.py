@@ -12,7 +12,7 @@ from nerima_core.common.tables import archives, html_tables, limits
 from nerima_core.common.tables.budget import Budget, OverBudget
 from nerima_core.common.tables.datatypes import CONDITIONS_SHEET, TableError
 from nerima_core.common.tables.decoding import decode
-from nerima_core.common.tables.formula_escaping import unguard
+from nerima_core.common.tables.formula_escaping import unescape_formula
 from nerima_core.common.tables.sheets import Book, SheetBuilder, SheetRow
 from nerima_core.common.text import strip_invisible
 
@@ -33,7 +33,7 @@ _MARKUP = re.compile(r"\s*<(?:[!?]|html|head|meta|body|table|style|div|h\d|p\b|w
 _FIRST_LINES = 30  # the header is expected within this many lines
 
 
-def is_short(files: Iterable[tuple[str, bytes]]) -> bool:
+def is_quick_to_read(files: Iterable[tuple[str, bytes]]) -> bool:
     """Return whether the files are read, or rejected, quickly enough for a user to wait for the result.
 
     `files` are (name, content) pairs.
@@ -57,7 +57,7 @@ def read_book(filename: str, content: bytes, budget: Budget | None = None) -> Bo
     """
     limits.check_size(len(content))
     suffix = PurePath(filename.strip()).suffix.lower()
-    archives.refuse_locked(content)
+    archives.reject_password_protected(content)
     if suffix in _OTHER_KINDS:
         raise TableError(_OTHER_KINDS[suffix] + _SAVE_AS)
     if suffix == ".doc":
@@ -85,7 +85,7 @@ def read_book(filename: str, content: bytes, budget: Budget | None = None) -> Bo
     # Exports write ="0102" to stop Excel from dropping the leading zero.
     text = re.sub(r'(?m)(?<![^\t,;\n])=("[^"\n]*")(?=[\t,;\r]|$)', r"\1", decoded.text) if is_export else decoded.text
     builder = SheetBuilder(budget)
-    builder.add("", _split(text, _delimiter(text)))
+    builder.add("", _csv_rows(text, _delimiter(text)))
     return Book(filename, decoded.encoding, builder.sheets)
 
 
@@ -116,7 +116,7 @@ def _delimiter(text: str) -> str:
     return max(_DELIMITERS, key=lambda one: (len(counts[one]), counts[one][:1]))
 
 
-def _split(text: str, delimiter: str) -> Iterator[SheetRow]:
+def _csv_rows(text: str, delimiter: str) -> Iterator[SheetRow]:
     """Parse CSV text and yield its non-empty rows, numbered as a spreadsheet would number them.
 
     An empty line counts as a row; a line break inside quotes does not.
@@ -137,7 +137,7 @@ def _split(text: str, delimiter: str) -> Iterator[SheetRow]:
         for number, cells in enumerate(csv.reader(lines(), delimiter=delimiter, strict=True), start=1):
             length = 0
             if any(cells):
-                yield SheetRow(number, [cell and unguard(cell) for cell in cells])
+                yield SheetRow(number, [cell and unescape_formula(cell) for cell in cells])
     except csv.Error as error:
         too_long = f"に長すぎる値があります（1つの値は{limits.MAX_TEXT:,}文字、1行は{limits.MAX_LINE:,}文字まで）"
         what = too_long if "field limit" in str(error) else "の引用符の組が合いません"

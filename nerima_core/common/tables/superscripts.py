@@ -10,7 +10,7 @@ _SUPERSCRIPTS = str.maketrans("0123456789()", "⁰¹²³⁴⁵⁶⁷⁸⁹⁽⁾
 _MARK = re.compile(r"\(?(?:[※*†]+|注)\d*\)?")
 
 
-def rendered(runs: Sequence[tuple[str, str]]) -> tuple[list[str], str]:
+def to_plain_text(runs: Sequence[tuple[str, str]]) -> tuple[list[str], str]:
     """Return the plain text of each run, and any superscript or subscript text whose meaning was not recognized.
 
     Each run is (text, level), where the level is UP, DOWN or anything else for normal text. 850 with a superscript 1

@@ -35,7 +35,7 @@ def is_symbol_font(font: str) -> bool:
     return font.lower() in _FONTS
 
 
-def shown(text: str, font: str) -> str:
+def to_unicode(text: str, font: str) -> str:
     """Convert `text` in a symbol font to the Unicode signs that it displays, with 〓 for an unknown sign.
 
     Text in an ordinary font is returned unchanged. So are Japanese characters, which Office draws in a fallback font.

@@ -16,7 +16,7 @@ _OVERLAY = re.compile(r'(?:\\\*\s*(?:"[^"]*"|[^\s\\]+)\s*)*\\o\s*(?:\\a[cdlr]\s*
 _SYMBOL = re.compile(r'(\d{2,3})\s.*?\\f\s*"([^"]+)".*')
 
 
-def shown(instruction: str, result: str | None) -> tuple[str | None, bool]:
+def field_text(instruction: str, result: str | None) -> tuple[str | None, bool]:
     """Return the text that Word displays for a field, and whether the field's instruction was understood.
 
     The text is None if the stored `result` should be used. An EQ field that is not understood gives its stored result,
@@ -30,7 +30,7 @@ def shown(instruction: str, result: str | None) -> tuple[str | None, bool]:
         return rest.partition(" ")[2].strip(), True
     if name == "symbol":
         found = _SYMBOL.fullmatch(rest[:_LONGEST])
-        return (symbols.shown(chr(int(found[1])), found[2]), True) if found else (None, bool(result))
+        return (symbols.to_unicode(chr(int(found[1])), found[2]), True) if found else (None, bool(result))
     found = _OVERLAY.fullmatch(rest) if len(rest) < _LONGEST else None
     if found and (text := _overlaid(found[1])) is not None:
         return text, True

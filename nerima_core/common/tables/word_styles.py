@@ -65,7 +65,7 @@ class Styles:
     @cached_property
     def _styles(self) -> dict[str, dict[str, str]]:
         return {
-            one.get(f"{W}styleId"): properties(one, "rPr") | _list_of(one) | {"basedOn": _value(one, "basedOn")}
+            one.get(f"{W}styleId"): properties(one, "rPr") | _list_properties(one) | {"basedOn": _value(one, "basedOn")}
             for one in self._elements("styles", "style")
         }
 
@@ -96,7 +96,7 @@ class Styles:
 
         Call this for the paragraphs in document order.
         """
-        found = style | _list_of(paragraph)
+        found = style | _list_properties(paragraph)
         key, depth = found.get("numId", ""), int(found.get("ilvl") or 0)
         levels = self._lists.get(key, {}) if key else {}
         if depth not in levels:
@@ -106,7 +106,7 @@ class Styles:
 
         def number(found: re.Match[str]) -> str:
             at = int(found[1]) - 1
-            return _spelled(counts.get(at, 1), levels.get(at, levels[depth]).style)
+            return _format_counter(counts.get(at, 1), levels.get(at, levels[depth]).style)
 
         return re.sub(r"%(\d)", number, levels[depth].text, count=_DEPTHS)
 
@@ -118,7 +118,7 @@ def _value(parent: Any, tag: str) -> str:
     return next((str(child.get(f"{W}val", "")) for child in parent.iterchildren(W + tag)), "")
 
 
-def _list_of(element: Any) -> dict[str, str]:
+def _list_properties(element: Any) -> dict[str, str]:
     """Return the list id (numId) and list level (ilvl) of a Word paragraph or style, as far as they are set."""
     found = next((properties(one, "numPr") for one in element.iterchildren(f"{W}pPr")), {})
     return {name: found[name] for name in ("numId", "ilvl") if found.get(name)}
@@ -127,25 +127,25 @@ def _list_of(element: Any) -> dict[str, str]:
 def _levels(parent: Any) -> dict[int, _Level]:
     levels = {int(one.get(f"{W}ilvl")): one for one in parent.iter(f"{W}lvl")}
     return {
-        depth: _Level(int(_value(one, "start") or 1), _value(one, "numFmt"), _pattern(one))
+        depth: _Level(int(_value(one, "start") or 1), _value(one, "numFmt"), _number_template(one))
         for depth, one in levels.items()
         if 0 <= depth < _DEPTHS
     }
 
 
-def _pattern(level: Any) -> str:
+def _number_template(level: Any) -> str:
     """Return the number template of a Word list level, such as "%1.".
 
     A bullet in a symbol font becomes a checkbox, a tick or a plain bullet.
     """
     text = _value(level, "lvlText")
     if _value(level, "numFmt") == "bullet":
-        sign = symbols.shown(text, properties(level, "rPr").get("rFonts", ""))
+        sign = symbols.to_unicode(text, properties(level, "rPr").get("rFonts", ""))
         text = sign if sign == text or sign in "□☑✓" else BULLET
     return re.sub("[\ue000-\uf8ff]", BULLET, text)
 
 
-def _spelled(count: int, style: str) -> str:
+def _format_counter(count: int, style: str) -> str:
     series = _SERIES.get(style, "")
     if 0 < count <= len(series):
         return series[count - 1]

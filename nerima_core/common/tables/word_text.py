@@ -119,7 +119,7 @@ def _outermost(parent: Any, *tags: str) -> Iterator[Any]:
             yield from _outermost(child, *tags)
 
 
-def _words(element: Any) -> str:
+def _raw_text(element: Any) -> str:
     return "".join(one.text or "" for one in element.iter(f"{W}t", f"{W}delText"))
 
 
@@ -129,7 +129,7 @@ class _Reader:
         self.styles = Styles(package, dict(package.related(main).values()))
         self.tables = count(1)
         self.notes = {
-            (name, one.get(f"{W}id")): NonCellContent(kind, "\n".join(map(_words, one.iter(_P))).strip())
+            (name, one.get(f"{W}id")): NonCellContent(kind, "\n".join(map(_raw_text, one.iter(_P))).strip())
             for name, kind in _NOTES.items()
             if f"word/{name}s.xml" in package.names
             for one in package.elements(f"word/{name}s.xml", W + name)
@@ -155,7 +155,7 @@ class _Reader:
             elif element.tag == _CHUNK:
                 yield NonCellContent(NonCellKind.PICTURE, "（埋め込まれた文書）")
             elif "del" in (own := properties(element, "trPr")):
-                yield NonCellContent(NonCellKind.DELETED, "　".join(map(_words, _outermost(element, _CELL))))
+                yield NonCellContent(NonCellKind.DELETED, "　".join(map(_raw_text, _outermost(element, _CELL))))
             else:
                 if (parent := archives.ancestor(element, f"{W}tbl")) is not table:
                     table, number = parent, next(self.tables)
@@ -211,7 +211,7 @@ class _Line:
 
     def finish(self) -> None:
         found = self.paragraph
-        texts, unread = superscripts.rendered([(text, level) for text, level, _ in self.runs])
+        texts, unread = superscripts.to_plain_text([(text, level) for text, level, _ in self.runs])
         found.text = found.unstruck = "".join(texts)
         if struck := {at for at, run in enumerate(self.runs) if run[2]}:
             found.struck = "".join(text for at, text in enumerate(texts) if at in struck)
@@ -233,12 +233,12 @@ class _Line:
             elif tag in _SKIPPED:
                 continue
             elif tag in _OMITTED:
-                self.omitted.setdefault(_OMITTED[tag], []).append(_words(child))
+                self.omitted.setdefault(_OMITTED[tag], []).append(_raw_text(child))
             elif tag == f"{W}fldSimple":
                 simple = _Field(child.get(f"{W}instr", ""), len(self.runs) if len(child) else None)
                 self.read(child, font)
                 self._add(self._field(simple), font, "")
-            elif (text := self._special(child)) is not None:
+            elif (text := self._special_element_text(child)) is not None:
                 self._add(text, font, child.get(f"{W}font", ""))
             else:
                 self.read(child, font)
@@ -248,12 +248,12 @@ class _Line:
         own = properties(run, "rPr")
         font = self.style | self.reader.styles.of(own.get("rStyle")) | own if own else self.style
         if is_on(font, "vanish"):
-            self.omitted.setdefault(NonCellKind.HIDDEN, []).append(_words(run))
+            self.omitted.setdefault(NonCellKind.HIDDEN, []).append(_raw_text(run))
         else:
             self.read(run, font)
 
     def _add(self, text: str, font: dict[str, str], face: str) -> None:
-        if face and (signs := symbols.shown(text, face)) != text:
+        if face and (signs := symbols.to_unicode(text, face)) != text:
             text = signs
             if GETA in signs:
                 self.omitted[NonCellKind.SYMBOL] = [GETA]
@@ -270,7 +270,7 @@ class _Line:
         Return "" and leave the runs alone if the stored result is to be kept.
         """
         result = None if ended.result is None else "".join(run[0] for run in self.runs[ended.result :])
-        text, is_understood = word_fields.shown(ended.instruction, result)
+        text, is_understood = word_fields.field_text(ended.instruction, result)
         if not is_understood:
             self.omitted.setdefault(NonCellKind.FIELD, []).append(text or "（文字なし）")
         if text is not None and ended.result is not None:
@@ -287,7 +287,7 @@ class _Line:
             return self._field(self.fields.pop())
         return _form_field(mark)
 
-    def _special(self, element: Any) -> str | None:
+    def _special_element_text(self, element: Any) -> str | None:
         """Handle a symbol, content control, field mark, note reference, drawing or break, and return its text.
 
         Return None for any other element, whose children the caller must read.
@@ -300,12 +300,14 @@ class _Line:
             self.omitted[NonCellKind.SYMBOL] = [GETA]
             return GETA
         if tag == f"{W}sdt":
-            return _control(element)
+            return _content_control_text(element)
         if tag == f"{W}fldChar":
             return self._field_mark(element)
         if tag == f"{W}instrText" and self.fields:
             face = properties(element.getparent(), "rPr").get("rFonts", "")
-            self.fields[-1].instruction += symbols.shown(text, face) if len(text := element.text or "") == 1 else text
+            self.fields[-1].instruction += (
+                symbols.to_unicode(text, face) if len(text := element.text or "") == 1 else text
+            )
         elif tag in _REFERENCES:
             note = self.reader.notes.pop((_REFERENCES[tag], element.get(f"{W}id")), None)
             self.paragraph.asides += [note] if note and note.text else []
@@ -319,7 +321,7 @@ class _Line:
         return ""
 
 
-def _control(control: Any) -> str | None:
+def _content_control_text(control: Any) -> str | None:
     """Return ■ or □ for a checkbox content control, and "" for a control that only shows its placeholder.
 
     Return None for any other control, whose content is read as ordinary text.

@@ -11,9 +11,9 @@ from typing import Any, BinaryIO
 
 from nerima_core.common import progress
 from nerima_core.common.tables import limits
-from nerima_core.common.tables.cp932 import code_points, in_cp932, twinned, twins, units
+from nerima_core.common.tables.cp932 import code_points, in_cp932, twins, units, with_windows_forms
 from nerima_core.common.tables.datatypes import CONDITIONS_SHEET, Replacement, TableError, Written
-from nerima_core.common.tables.formula_escaping import guard, guard_typed
+from nerima_core.common.tables.formula_escaping import escape_formula, escape_string_cell
 from nerima_core.common.tables.numeric_cells import FigureText, number_in
 
 CSV_ENCODINGS = ("cp932", "utf-8-sig", "utf-8")
@@ -40,8 +40,8 @@ def csv_bytes(columns: Sequence[str], rows: Iterable[Sequence[str]], encoding: s
     written = Written(b"", [], [])
     for number, cells in enumerate(progress.tracked((columns, *progress.tracked(rows))), start=_FIRST_ROW - 1):
         if encoding == "cp932":
-            cells = [_fitted(number, name, cell, written) for name, cell in zip(columns, cells, strict=True)]
-        writer.writerow([guard(cell) for cell in cells])
+            cells = [_to_cp932(number, name, cell, written) for name, cell in zip(columns, cells, strict=True)]
+        writer.writerow([escape_formula(cell) for cell in cells])
     return replace(written, content=text.getvalue().encode(encoding))
 
 
@@ -53,9 +53,9 @@ def write_csv(file: BinaryIO, columns: Sequence[str], rows: Iterable[Sequence[st
     count = 0
     with io.TextIOWrapper(file, "utf-8-sig", newline="") as text:
         writer = csv.writer(text, quoting=csv.QUOTE_ALL)
-        writer.writerow([guard(name) for name in columns])
+        writer.writerow([escape_formula(name) for name in columns])
         for cells in rows:
-            writer.writerow([guard(cell) for cell in cells])
+            writer.writerow([escape_formula(cell) for cell in cells])
             count += 1
     return count
 
@@ -77,9 +77,9 @@ def xlsx_bytes(
     from openpyxl.utils import get_column_letter
 
     rows = list(progress.tracked(rows))
-    texts = [[_text(1, name, name) for name in columns]]
+    texts = [[_escape_for_excel(1, name, name) for name in columns]]
     for number, cells in enumerate(progress.tracked(rows), start=_FIRST_ROW):
-        texts.append([_text(number, name, cell) for name, cell in zip(columns, cells, strict=True)])
+        texts.append([_escape_for_excel(number, name, cell) for name, cell in zip(columns, cells, strict=True)])
     book = Workbook(write_only=True)
     sheet = book.create_sheet(re.sub(r"[\[\]:*?/\\]", "・", title)[:31])  # what Excel allows in a sheet's name
     sheet.freeze_panes = "A2"
@@ -105,16 +105,16 @@ def _add_conditions(book: Any, lines: Sequence[Sequence[str]]) -> None:
     sheet = book.create_sheet(CONDITIONS_SHEET)
     sheet.column_dimensions["B"].width = _WIDE
     for number, cells in enumerate(lines, start=1):
-        sheet.append([_cell(sheet, _text(number, CONDITIONS_SHEET, text)) for text in cells])
+        sheet.append([_cell(sheet, _escape_for_excel(number, CONDITIONS_SHEET, text)) for text in cells])
 
 
-def _fitted(number: int, column: str, cell: str, written: Written) -> str:
+def _to_cp932(number: int, column: str, cell: str, written: Written) -> str:
     """Return the cell's text with only CP932 characters, and record each replaced character in `written`."""
     if in_cp932(cell):
         return cell
     for character, form in twins(cell):
         written.twins.append(Replacement(number, column, character, code_points(character), form))
-    cell = twinned(cell)
+    cell = with_windows_forms(cell)
     if in_cp932(cell):
         return cell
     forms = list(units(cell))
@@ -126,9 +126,9 @@ def _fitted(number: int, column: str, cell: str, written: Written) -> str:
     return "".join(form for _, form in forms)
 
 
-def _text(number: int, column: str, cell: str) -> str:
+def _escape_for_excel(number: int, column: str, cell: str) -> str:
     """Escape a cell's text for an .xlsx file. Raises TableError if it is too long for an Excel cell."""
-    text = _TO_ESCAPE.sub(lambda found: f"_x{ord(found[0]):04X}_", guard_typed(cell))
+    text = _TO_ESCAPE.sub(lambda found: f"_x{ord(found[0]):04X}_", escape_string_cell(cell))
     if len(text) > limits.MAX_CELL:
         raise TableError(
             f"{number}行目の「{column}」は{len(cell):,}字あり、Excelのセルに入りません"

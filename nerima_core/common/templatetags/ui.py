@@ -151,7 +151,7 @@ def error_summary(*given: Any) -> dict[str, Any]:
     """
     lines: list[dict[str, str]] = []
     for form in _forms(given):
-        lines += _lines(form)
+        lines += _error_lines(form)
     for formset in given:
         if isinstance(formset, forms.BaseFormSet):
             lines += [{"id": "", "label": "", "message": str(text)} for text in formset.non_form_errors()]
@@ -172,7 +172,7 @@ def _forms(given: Iterable[Any]) -> Iterable[forms.BaseForm]:
             yield item
 
 
-def _lines(form: forms.BaseForm) -> list[dict[str, str]]:
+def _error_lines(form: forms.BaseForm) -> list[dict[str, str]]:
     """Return one error-summary line (field id, label and message) for each of the form's errors.
 
     A hidden field's errors are listed like non-field errors, because a link cannot lead to that field.
@@ -194,7 +194,7 @@ def kept_in(choice: Choice | str, url: str) -> str:
 
     A URL that does not start with "?" is returned unchanged, as is any URL if the list has no columns to choose.
     """
-    return choice.kept_in(url) if isinstance(choice, Choice) and url.startswith("?") else url
+    return choice.with_selected_columns(url) if isinstance(choice, Choice) and url.startswith("?") else url
 
 
 @register.filter

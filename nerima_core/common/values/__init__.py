@@ -18,7 +18,7 @@ class Read[T](NamedTuple):
     unused: str = ""
 
 
-def joined(*parts: str) -> str:
+def join_unused(*parts: str) -> str:
     """Join the non-blank parts with 「、」, to combine several leftover texts into one `Read.unused`."""
     return "、".join(filter(None, map(str.strip, parts)))
 

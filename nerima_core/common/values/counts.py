@@ -65,7 +65,7 @@ def band_of(text: str) -> Band | None:
 
     Examples: 「1,234人」「約1万人」「900～1,100人」「100人以上1,000人未満」「千人以下」.
     """
-    found = _BAND.fullmatch(_KANJI.sub(_in_figures, folded(text))) if len(text) < 100 else None
+    found = _BAND.fullmatch(_KANJI.sub(_kanji_to_digits, folded(text))) if len(text) < 100 else None
     if found is None or not (found["low"] or found["high"]):
         return None
     units = {"人" if unit == "名" else unit for unit in (found["unit"], found["last_unit"]) if unit}
@@ -86,14 +86,14 @@ def band_of(text: str) -> Band | None:
     return Band(low, high, "".join(units), bool(found["about"] or found["roughly"]))
 
 
-def _in_figures(found: re.Match[str]) -> str:
+def _kanji_to_digits(found: re.Match[str]) -> str:
     if not found[0]:
         return ""
     digit = "一二三四五六七八九".find(found[1]) + 1 if found[1] else 1
     return f"{digit * {'十': 10, '百': 100, '千': 1_000}.get(found[2], 1)}{found[3]}"
 
 
-def in_brackets(text: str) -> Read[str]:
+def count_in_brackets(text: str) -> Read[str]:
     """Extract a count that follows other words in brackets: 「氏名、住所（2名分）」 gives 「2名分」.
 
     The words before the brackets are returned as `unused`. Any other text is returned unchanged.

@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from nerima_core.common import fiscal_year, wareki
 from nerima_core.common.text import DASHES, TILDES
-from nerima_core.common.values import Read, joined
+from nerima_core.common.values import Read, join_unused
 from nerima_core.common.values.counts import folded
 from nerima_core.common.wareki import BLANK, DateTextError, PartialDate, Precision
 from nerima_core.common.wareki.errors import AmbiguousError, NoSuchDayError, UnreadableError, YearMissingError
@@ -83,7 +83,7 @@ class Around(NamedTuple):
 
 
 @lru_cache(maxsize=1024)  # a file repeats the same few dates many times
-def bare(text: str) -> Read[str]:
+def strip_time_and_remarks(text: str) -> Read[str]:
     """Strip times of day and remarks from a date or period text, and return them as `unused`.
 
     「R3.4.1 10:30（予定）」 gives R3.4.1.
@@ -95,7 +95,7 @@ def bare(text: str) -> Read[str]:
         return ""
 
     left = _TIME_BEHIND.sub(take, _REMARK.sub(take, text.strip())).strip() if len(text) <= LONGEST else ""
-    return Read(left, joined(*unused)) if re.search(r"\d|元", left) else Read(text.strip())
+    return Read(left, join_unused(*unused)) if re.search(r"\d|元", left) else Read(text.strip())
 
 
 def read_date(text: str, around: Around | None = None, *, is_end: bool = False) -> Read[PartialDate]:
@@ -108,13 +108,13 @@ def read_date(text: str, around: Around | None = None, *, is_end: bool = False) 
     except UnreadableError:
         period = read_period(text, around)
         if period is None:
-            words, unused = bare(text)
+            words, unused = strip_time_and_remarks(text)
             return Read(date_of(words, around), unused)
         start, end = period.value
         if not (end if is_end else start):
             raise
         other = (start.text and f"{start}～") if is_end else (end.text and f"～{end}")
-        return Read(end if is_end else start, joined(other, period.unused))
+        return Read(end if is_end else start, join_unused(other, period.unused))
 
 
 @lru_cache(maxsize=1024)
@@ -125,7 +125,7 @@ def read_period(text: str, around: Around | None = None) -> Read[Period] | None:
     a line break between them. The end inherits any parts that it omits from the start. Raises DateTextError. The order
     of start and end is not checked.
     """
-    words, unused = bare(text)
+    words, unused = strip_time_and_remarks(text)
     ends = split_period(words)
     if ends is None:
         return None
@@ -137,12 +137,12 @@ def read_period(text: str, around: Around | None = None) -> Read[Period] | None:
     elif head.isdecimal() and len(head) <= 2 and tail.endswith("月"):
         head += "月"
     start = date_of(head, around)
-    if start and (rest := no_end(ends[1])) is not None:
-        return Read(Period(start, BLANK), joined(rest, unused))
-    return Read(Period(start, end_after(start, tail) if start else date_of(tail, around)), unused)
+    if start and (rest := open_end_note(ends[1])) is not None:
+        return Read(Period(start, BLANK), join_unused(rest, unused))
+    return Read(Period(start, parse_period_end(start, tail) if start else date_of(tail, around)), unused)
 
 
-def no_end(text: str) -> str | None:
+def open_end_note(text: str) -> str | None:
     """Recognize text that says a period has no end date; return None if the text may be an end date.
 
     Otherwise return "" for a plain "no end", or the text itself if it says more, such as 「毎年度更新」 (renewed
@@ -188,19 +188,19 @@ def date_of(text: str, around: Around | None = None) -> PartialDate:
         words = folded(text)
         if within := _IN_FISCAL_YEAR.fullmatch(words):
             year = wareki.parse(within[1]).start or date.min
-            return _nearest(within[2], Around(year, DateDirection.FUTURE))
+            return _with_nearest_year(within[2], Around(year, DateDirection.FUTURE))
         # 4.6 could also be a year and a month; 4/6 and 12.24 can only be a month and a day.
         if (two := _MONTH_AND_DAY.match(words)) and int(two[1]) <= 12 and ("/" in two[0] or int(two[2]) > 12):
             words = _MONTH_AND_DAY.sub(r"\1月\2日\3", words, count=1)
         if not re.match("[0-9]{1,2}月", words):
             raise
         try:
-            return _nearest(words, around) if around else wareki.parse(words)
+            return _with_nearest_year(words, around) if around else wareki.parse(words)
         except UnreadableError:
             raise refusal from None
 
 
-def _nearest(words: str, around: Around) -> PartialDate:
+def _with_nearest_year(words: str, around: Around) -> PartialDate:
     """Parse a date without a year, choosing the year that puts it nearest to `around`.
 
     A weekday in the text is checked against that date, but never changes the choice of year.
@@ -218,7 +218,7 @@ def _nearest(words: str, around: Around) -> PartialDate:
     return _written_out(wareki.parse(words, after=date(min(found)[1] if found else day.year + years[-1], 1, 1)))
 
 
-def end_after(start: PartialDate, text: str) -> PartialDate:
+def parse_period_end(start: PartialDate, text: str) -> PartialDate:
     """Parse the end of a period, taking whatever the text omits from `start`.
 
     Examples: 「9月」, 「20日」, 「3/31」, 「翌年3月31日」, 「年度末」, a duration such as 「1年間」, or a complete

@@ -4,7 +4,7 @@ import re
 from typing import NamedTuple
 
 from nerima_core.common.text import DASHES
-from nerima_core.common.values import Read, joined
+from nerima_core.common.values import Read, join_unused
 
 LONGEST = 400  # in characters; longer text is not split up
 _NUMERAL = r"[\d一二三四五六七八九十]"
@@ -64,23 +64,23 @@ def read_party(text: str) -> Read[Party]:
     """Parse a party's name and address, written in either order, on two lines, in brackets or separated by a space.
 
     A representative and a telephone or corporate number are returned as `unused`. A name on several lines is joined,
-    which `party_doubt` warns about.
+    which `party_name_warning` warns about.
     """
     parts = _parts(text)
     is_labelled = _LABEL.match(text.strip())
     if not any(parts["name"]) or not (parts["address"] or parts["other"] or is_labelled):
         return Read(Party("".join(line.strip() for line in text.split("\n"))))
-    return Read(Party("".join(parts["name"]), " ".join(parts["address"])), joined(*parts["other"], *parts["rest"]))
+    return Read(Party("".join(parts["name"]), " ".join(parts["address"])), join_unused(*parts["other"], *parts["rest"]))
 
 
 def without_contact(text: str) -> Read[str]:
     """Remove telephone numbers and email addresses from a name, and return them as `unused`."""
     details = _CONTACT.findall(text) if len(text) <= LONGEST else []
     name = _CONTACT.sub("", text).strip(" \u3000\n、，,/／") if details else ""
-    return Read(name, joined(*details)) if name else Read(text)
+    return Read(name, join_unused(*details)) if name else Read(text)
 
 
-def party_doubt(text: str) -> str:
+def party_name_warning(text: str) -> str:
     """Return a warning if the name that `read_party` extracts from `text` needs confirmation, and otherwise ""."""
     parts = _parts(text)
     name = read_party(text).value.name[:60]

@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass, field
 
 from nerima_core.common.limits import MAX_TEXT
-from nerima_core.common.values import Read, joined
+from nerima_core.common.values import Read, join_unused
 
 TICKED, UNTICKED = "■☑☒✓✔✅▣🗹🗷⊠◼", "□☐◻▢❏❑⬜"
 _BOXES = TICKED + UNTICKED
@@ -46,7 +46,7 @@ class TickBox:
         return (self.label or "○") + (f"（{inner}）" if inner else "")
 
 
-def marked(text: str) -> str:
+def normalize_checkboxes(text: str) -> str:
     """Normalize every style of checkbox in the text to ■ or □ before its label; return "" if there are none."""
     if len(text) > MAX_TEXT or not _ANY.search(text):
         return ""
@@ -64,12 +64,14 @@ def marked(text: str) -> str:
     ):
         text = re.sub(r"(?<!\S)[●◉○]", lambda found: "□" if found[0] == "○" else "■", text)  # radio buttons
     text = _OVERTYPED.sub("■", text).translate(_ONE_FORM)
-    text = _boxes_first(text) if _are_behind(text) else "\n".join(map(_line_with_boxes_first, text.split("\n")))
+    text = (
+        _boxes_first(text) if _boxes_follow_labels(text) else "\n".join(map(_line_with_boxes_first, text.split("\n")))
+    )
     text = re.sub(r"([■□])\s*\n\s*(?=[^■□\s])", r"\1", text)  # a box and its label were in separate cells
     return text if "■" in text or "□" in text else ""
 
 
-def _are_behind(text: str) -> bool:
+def _boxes_follow_labels(text: str) -> bool:
     text = text.strip()
     return bool(text) and text[0] not in "■□" and text[-1] in "■□" and not _IN_FRONT.search(text)
 
@@ -84,7 +86,7 @@ def _line_with_boxes_first(line: str) -> str:
     This works line by line, because the lines of one cell may have their boxes on different sides.
     """
     caption, rest = _CAPTION.match(line).groups("")  # type: ignore[union-attr]
-    return caption + _boxes_first(rest) if _are_behind(rest) else line
+    return caption + _boxes_first(rest) if _boxes_follow_labels(rest) else line
 
 
 def read_ticks(text: str) -> Read[list[str]] | None:
@@ -93,7 +95,7 @@ def read_ticks(text: str) -> Read[list[str]] | None:
     Ticked nested options follow in brackets: 本人以外（他の官公庁）. Text before the first checkbox is returned as
     `unused`. The labels of unticked checkboxes are not, because they were preprinted on the form.
     """
-    if not (text := marked(text)):
+    if not (text := normalize_checkboxes(text)):
         return None
     lead = TickBox(False)
     levels, last, indented = [lead.within], lead, False
@@ -111,7 +113,7 @@ def read_ticks(text: str) -> Read[list[str]] | None:
             levels[1:] = [levels[0][-1].within] if indented else []
         else:
             last.words += piece
-    return Read([str(box) for box in lead.within if box.is_chosen], joined(lead.label))
+    return Read([str(box) for box in lead.within if box.is_chosen], join_unused(lead.label))
 
 
 def without_unticked(text: str) -> str:
@@ -120,7 +122,7 @@ def without_unticked(text: str) -> str:
     If nothing is ticked and there is at most one box per line, the text is returned unchanged, because the boxes may be
     bullets.
     """
-    boxes = marked(text)
+    boxes = normalize_checkboxes(text)
     if "□" not in boxes or ("■" not in boxes and not (boxes[0] == "□" and boxes.count("□") > boxes.count("\n") + 1)):
         return text
     # a ticked nested box selects its parent, as in `TickBox.is_chosen`

@@ -85,7 +85,7 @@ def read(text: str) -> Parts:
     tail = _TAIL.fullmatch(squeeze(text))
     found = tail and _first_form(tail["core"])
     if not tail or not found:
-        raise _refusal(text)
+        raise _parse_error(text)
     era, fiscal = found.get("era"), found.get("fiscal") or found.get("fiscal2")
     return Parts(
         era=era_named(era) if era else None,
@@ -112,7 +112,7 @@ def _number(figure: str | None) -> int | None:
     return 1 if figure == "元" else int(figure) if figure else None
 
 
-def _refusal(text: str) -> UnreadableError | AmbiguousError:
+def _parse_error(text: str) -> UnreadableError | AmbiguousError:
     squeezed = squeeze(text)
     if two := _TWO_FIGURES.fullmatch(squeezed):
         first, second = two["first"], two["second"]

@@ -144,14 +144,14 @@ def _within_era(span: Span, era: Era, parts: Parts) -> Span:
     raises DateTextError with the date as written in the correct era.
     """
     if span.end < era.first or span.start > era.last:
-        raise _outside_era(span, era, parts)
+        raise _outside_era_error(span, era, parts)
     if span.precision == Precision.FISCAL_YEAR:
         return span
     return replace(span, start=max(span.start, era.first), end=min(span.end, era.last))
 
 
-def _outside_era(span: Span, era: Era, parts: Parts) -> DateTextError:
-    offer = _offer(span)
+def _outside_era_error(span: Span, era: Era, parts: Parts) -> DateTextError:
+    offer = _in_correct_era(span)
     typed = _written_year(parts, span.start.year) + offer.partition("年")[2]
     if span.start > era.last:
         border = f"{era.name}は{format_date(era.last).removeprefix(era.name)}までです。"
@@ -160,7 +160,7 @@ def _outside_era(span: Span, era: Era, parts: Parts) -> DateTextError:
     return DateTextError(f"{border}{typed}は{offer}です。")
 
 
-def _offer(span: Span) -> str:
+def _in_correct_era(span: Span) -> str:
     """Format the span in full in its correct era, as a suggestion: 令和2年5月1日, 令和元年5月, 令和2年度."""
     if span.precision == Precision.DAY:
         return format_date(span.start)

@@ -8,10 +8,10 @@ from django.db import transaction
 
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches import kinds
-from nerima_core.dispatches.errors import OtherStage
+from nerima_core.dispatches.errors import WrongStage
 from nerima_core.dispatches.models import POSTAL_WAYS, Dispatch, Status
 from nerima_core.dispatches.services.approvals import require_sent_after_approval
-from nerima_core.dispatches.services.locks import describe, dispatch_for_draft, locked, save
+from nerima_core.dispatches.services.locks import copy_description, dispatch_for_draft, lock_dispatch, save
 from nerima_core.dispatches.services.orphaned_drafts import drop_corrections
 from nerima_core.history.errors import ReasonRequired
 from nerima_core.history.write_context import Actor
@@ -42,31 +42,31 @@ def record_sending(
 ) -> Dispatch:
     """Record or correct a document's sending (送付の登録). The addressee counts as notified on `sent_on`.
 
-    Raises OtherStage, ValidationError, and any error from the kind's `follow_sending`.
+    Raises WrongStage, ValidationError, and any error from the kind's `on_sending_changed`.
     """
-    dispatch, row = locked(dispatch, actor, "record_sending")
-    if dispatch.counts_from is None:
+    dispatch, row = lock_dispatch(dispatch, actor, "record_sending")
+    if dispatch.effective_sent_on is None:
         _require_in_force(dispatch)
     if dispatch.is_returned and kinds.of(dispatch).resends_as_new(row):
-        raise OtherStage("返戻された書類です。宛先を確認し、書類のページの「再送の書類を作成」で送り直してください。")
+        raise WrongStage("返戻された書類です。宛先を確認し、書類のページの「再送の書類を作成」で送り直してください。")
     before = dispatch.sent_on
     dispatch.tracking_number = tracking_number
     mark_sent(dispatch, sent_on, way, on)
     require_sent_after_approval(dispatch, row, "sent_on")
-    return _follow(save(dispatch, actor, "record_sending"), row, before, on, actor)
+    return _update_case(save(dispatch, actor, "record_sending"), row, before, on, actor)
 
 
 @transaction.atomic
 def revoke_sending(dispatch: Dispatch, *, reason: str, on: date, actor: Actor) -> Dispatch:
     """Undo a sending that was recorded by mistake (送付の登録の取消し), so that the document is unsent again.
 
-    Raises OtherStage, ReasonRequired, and any error from the kind's `follow_sending`.
+    Raises WrongStage, ReasonRequired, and any error from the kind's `on_sending_changed`.
     """
-    dispatch, row = _with_reason(dispatch, reason, actor, "revoke_sending")
+    dispatch, row = _lock_with_reason(dispatch, reason, actor, "revoke_sending")
     if (before := dispatch.sent_on) is None:
-        raise OtherStage("この書類の送付は、登録されていません。")
+        raise WrongStage("この書類の送付は、登録されていません。")
     dispatch.status, dispatch.sent_on, dispatch.way, dispatch.tracking_number = Status.ISSUED, None, "", ""
-    return _follow(save(dispatch, actor, "revoke_sending", reason), row, before, on, actor)
+    return _update_case(save(dispatch, actor, "revoke_sending", reason), row, before, on, actor)
 
 
 def require_return_day(sent_on: date, returned_on: date, on: date) -> None:
@@ -79,32 +79,32 @@ def require_return_day(sent_on: date, returned_on: date, on: date) -> None:
 def record_return(dispatch: Dispatch, *, returned_on: date, on: date, actor: Actor) -> Dispatch:
     """Record that a sent document came back undelivered (返戻), so that it must be sent again.
 
-    The failed sending is kept in `returns`. Raises OtherStage, ValidationError.
+    The failed sending is kept in `returns`. Raises WrongStage, ValidationError.
     """
-    dispatch, row = locked(dispatch, actor, "record_return")
-    if (before := dispatch.counts_from) is None or not kinds.of(dispatch).ways:
-        raise OtherStage("送付済みの書類ではないため、返戻は登録できません。")
+    dispatch, row = lock_dispatch(dispatch, actor, "record_return")
+    if (before := dispatch.effective_sent_on) is None or not kinds.of(dispatch).ways:
+        raise WrongStage("送付済みの書類ではないため、返戻は登録できません。")
     require_return_day(before, returned_on, on)
     dispatch.returns.append({"sent_on": str(before), "way": dispatch.way, "returned_on": str(returned_on)})
     dispatch.status = Status.ISSUED if dispatch.is_in_force else dispatch.status
     dispatch.sent_on, dispatch.way = None, ""
-    return _follow(save(dispatch, actor, "record_return"), row, before, on, actor)
+    return _update_case(save(dispatch, actor, "record_return"), row, before, on, actor)
 
 
 @transaction.atomic
 def revoke_return(dispatch: Dispatch, *, reason: str, on: date, actor: Actor) -> Dispatch:
     """Undo an undelivered return (返戻) that was recorded by mistake, and restore the earlier sending.
 
-    Raises OtherStage, ReasonRequired, and any error from the kind's `follow_sending`.
+    Raises WrongStage, ReasonRequired, and any error from the kind's `on_sending_changed`.
     """
-    dispatch, row = _with_reason(dispatch, reason, actor, "revoke_return")
+    dispatch, row = _lock_with_reason(dispatch, reason, actor, "revoke_return")
     if not dispatch.is_returned:
-        raise OtherStage("この書類の返戻は、登録されていません。")
+        raise WrongStage("この書類の返戻は、登録されていません。")
     if dispatch.corrections.filter(status=Status.DRAFT).exists():
-        raise OtherStage("再送の書類の下書きがあります。先にその下書きを取りやめてください。")
+        raise WrongStage("再送の書類の下書きがあります。先にその下書きを取りやめてください。")
     posting = dispatch.returns.pop()
     mark_sent(dispatch, date.fromisoformat(posting["sent_on"]), posting["way"], on)
-    return _follow(save(dispatch, actor, "revoke_return", reason), row, None, on, actor)
+    return _update_case(save(dispatch, actor, "revoke_return", reason), row, None, on, actor)
 
 
 @transaction.atomic
@@ -114,36 +114,36 @@ def cancel_dispatch(
     """Cancel (取消し) an issued document. It and its PDF are kept, but no longer count as a notification.
 
     A document that it had replaced is in force again. `is_false_entry` means that the recorded sending never happened,
-    and revokes it first. Raises OtherStage, ReasonRequired, and any error from the kind's hooks.
+    and revokes it first. Raises WrongStage, ReasonRequired, and any error from the kind's hooks.
     """
     if is_false_entry:
         revoke_sending(dispatch, reason=reason, on=on, actor=actor)
-    dispatch, row = _with_reason(dispatch, reason, actor, "cancel_dispatch")
+    dispatch, row = _lock_with_reason(dispatch, reason, actor, "cancel_dispatch")
     dispatch.status, dispatch.cancelled_on = Status.CANCELLED, on
     drop_corrections([save(dispatch, actor, "cancel_dispatch", reason)])
     if (old := dispatch.replaces) is not None and old.status == Status.REPLACED and old.row != dispatch.row:
         old.status = Status.SENT if old.sent_on else Status.ISSUED
         save(old, actor, "correct_dispatch")
-    kinds.of(dispatch).follow_cancellation(dispatch, on, actor)
-    return _follow(dispatch, row, dispatch.sent_on, on, actor) if dispatch.sent_on else dispatch
+    kinds.of(dispatch).on_cancelled(dispatch, on, actor)
+    return _update_case(dispatch, row, dispatch.sent_on, on, actor) if dispatch.sent_on else dispatch
 
 
 @transaction.atomic
 def correct_dispatch(dispatch: Dispatch, *, on: date, actor: Actor) -> Any:
     """Create and return a draft that corrects (訂正) or resends (再送) an issued document, and replaces it once issued.
 
-    If such a draft already exists, it is returned instead. Raises OtherStage, and any error from the kind's
+    If such a draft already exists, it is returned instead. Raises WrongStage, and any error from the kind's
     `draft_correction`.
     """
-    dispatch, row = locked(dispatch, actor, "correct_dispatch")
+    dispatch, row = lock_dispatch(dispatch, actor, "correct_dispatch")
     kind = kinds.of(dispatch)
     _require_in_force(dispatch)
     if not kind.can_be_corrected:
-        raise OtherStage(f"{kind.label}は、再発出により改めてください。")
+        raise WrongStage(f"{kind.label}は、再発出により改めてください。")
     if begun := dispatch.corrections.filter(status=Status.DRAFT).first():
         return kind.get(begun.row)
     new = kind.draft_correction(row, correction_sentence(dispatch), on, actor)
-    note_correction(kind.code, new, dispatch, actor)
+    link_correction(kind.code, new, dispatch, actor)
     return new
 
 
@@ -154,16 +154,16 @@ def correction_sentence(replaced: Dispatch) -> str:
     return f"{replaced.citation}の書面に誤りがありましたので、この書面のとおり訂正します。"
 
 
-def note_correction(kind: str, draft: Any, replaced: Dispatch, actor: Actor) -> None:
+def link_correction(kind: str, draft: Any, replaced: Dispatch, actor: Actor) -> None:
     """Link a new draft to the issued document that it will replace, and save the draft's Dispatch."""
     dispatch = dispatch_for_draft(kinds.get(kind), draft)
-    describe(dispatch, draft, {})
+    copy_description(dispatch, draft, {})
     dispatch.replaces = replaced
     save(dispatch, actor, "correct_dispatch")
 
 
-def _with_reason(dispatch: Dispatch, reason: str, actor: Actor, action: str) -> tuple[Dispatch, Any]:
-    dispatch, row = locked(dispatch, actor, action)
+def _lock_with_reason(dispatch: Dispatch, reason: str, actor: Actor, action: str) -> tuple[Dispatch, Any]:
+    dispatch, row = lock_dispatch(dispatch, actor, action)
     _require_in_force(dispatch)
     if not reason.strip():
         raise ReasonRequired(rules.RULES[action].label)
@@ -173,11 +173,11 @@ def _with_reason(dispatch: Dispatch, reason: str, actor: Actor, action: str) -> 
 
 def _require_in_force(dispatch: Dispatch) -> None:
     if not kinds.of(dispatch).ways:
-        raise OtherStage(f"{kinds.of(dispatch).label}は、この操作の対象ではありません。")
+        raise WrongStage(f"{kinds.of(dispatch).label}は、この操作の対象ではありません。")
     if not dispatch.is_in_force:
-        raise OtherStage(f"この書類は「{dispatch.get_status_display()}」のため、この操作はできません。")
+        raise WrongStage(f"この書類は「{dispatch.get_status_display()}」のため、この操作はできません。")
 
 
-def _follow(dispatch: Dispatch, row: Any, before: date | None, on: date, actor: Actor) -> Dispatch:
-    kinds.of(dispatch).follow_sending(row, dispatch, before, on, actor)
+def _update_case(dispatch: Dispatch, row: Any, before: date | None, on: date, actor: Actor) -> Dispatch:
+    kinds.of(dispatch).on_sending_changed(row, dispatch, before, on, actor)
     return dispatch

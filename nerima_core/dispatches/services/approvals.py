@@ -20,14 +20,20 @@ from nerima_core.common.request_cache import request_cached
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.approval_bundles import pages_of, submitted_with
-from nerima_core.dispatches.errors import NotApprover, OtherStage
+from nerima_core.dispatches.errors import NotApprover, WrongStage
 from nerima_core.dispatches.kinds import Options, PaperKind
 from nerima_core.dispatches.models import AUDIT, LAPSED, SUBMITTED, Approval, Dispatch, Mode, Status, approval_mode
-from nerima_core.dispatches.services.locks import describe, dispatch_for_draft, locked, noted, save
+from nerima_core.dispatches.services.locks import (
+    cache_draft_dispatch,
+    copy_description,
+    dispatch_for_draft,
+    lock_dispatch,
+    save,
+)
 from nerima_core.dispatches.services.notification_recipients import approver_or_successors, drafter_or_successors
 from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.fact_snapshots import ChangedFact, FactsChanged, require_unchanged, snapshot, summary
-from nerima_core.history.no_op_saves import held_rows
+from nerima_core.history.no_op_saves import unchanged_rows
 from nerima_core.history.write_context import SYSTEM, Actor
 from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.services import tell
@@ -35,7 +41,7 @@ from nerima_core.organization import rules
 from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.models import Assignment, Department, Role, User
 from nerima_core.organization.municipality import organ_name
-from nerima_core.organization.paper_approvals import LONG_AGO, day_fault
+from nerima_core.organization.paper_approvals import LONG_AGO, approval_date_error
 from nerima_core.printing.prose.placeholders import alphanumerics
 
 CHANGED = "決裁を依頼した後に、書類の内容が変わりました。"
@@ -134,7 +140,7 @@ class ApprovalState:
 def submit_paper(kind: str, row: Any, *, on: date, actor: User, options: Options | None = None) -> Dispatch:
     """Request approval (決裁) of a draft and the drafts bundled with it, and return the draft's Dispatch.
 
-    Repeating the request has no further effect. Raises OtherStage, NotApprover, and the errors that would prevent the
+    Repeating the request has no further effect. Raises WrongStage, NotApprover, and the errors that would prevent the
     draft's issue.
     """
     rules.require_action(actor, "submit_dispatch")
@@ -147,7 +153,7 @@ def submit_paper(kind: str, row: Any, *, on: date, actor: User, options: Options
         except DomainError as refusal:
             if paper == row:
                 raise
-            raise OtherStage(f"併せて決裁する「{paper}」を確認してください。{refusal}") from refusal
+            raise WrongStage(f"併せて決裁する「{paper}」を確認してください。{refusal}") from refusal
         if lead is None and dispatch.approval == Approval.REQUESTED:
             lead = dispatch
     return dispatch_for_draft(paper_kind, row)
@@ -160,7 +166,7 @@ def _submit(
     standing = ApprovalState.of(paper_kind, row, options)
     require_unchanged(standing.changes)
     if standing.mode != Mode.IN_APPLICATION:
-        raise OtherStage("このシステムで決裁する設定ではないため、決裁依頼は不要です。")
+        raise WrongStage("このシステムで決裁する設定ではないため、決裁依頼は不要です。")
     if not standing.may_submit:
         if standing.approval == Approval.REQUESTED and standing.dispatch.lead != lead:
             standing.dispatch.lead = lead
@@ -168,7 +174,7 @@ def _submit(
         return standing.dispatch
     dispatch, page = standing.dispatch, paper_kind.page(row, options)
     require_citation(dispatch, page)
-    describe(dispatch, row, options)
+    copy_description(dispatch, row, options)
     dispatch.options, dispatch.digest = dict(options), digest_of(dispatch, page)
     dispatch.made_from = snapshot(paper_kind.facts(row), dispatch.key)
     mark_requested(dispatch, on, actor)
@@ -190,11 +196,11 @@ def _submit(
 def submit_dispatch(dispatch: Dispatch, *, on: date, actor: User) -> Dispatch:
     """Request approval again for a document that was issued before approval and then returned by its approver.
 
-    A prompt report (速報) is such a document. Raises OtherStage.
+    A prompt report (速報) is such a document. Raises WrongStage.
     """
-    dispatch, row = locked(dispatch, actor, "submit_dispatch")
+    dispatch, row = lock_dispatch(dispatch, actor, "submit_dispatch")
     if not (dispatch.is_in_force and dispatch.approval == Approval.RETURNED):
-        raise OtherStage("発出後に差し戻された書類ではありません。書類のページで、現在の状態を確認してください。")
+        raise WrongStage("発出後に差し戻された書類ではありません。書類のページで、現在の状態を確認してください。")
     mark_requested(dispatch, on, actor)
     notify_approvers(save(dispatch, actor, "submit_dispatch"), row, on)
     return dispatch
@@ -269,21 +275,23 @@ def why_not_approvable(dispatch: Dispatch, row: Any, page: str) -> str:
 def approve_dispatch(dispatch: Dispatch, *, seen: str, on: date, actor: User, comment: str = "") -> Dispatch:
     """Approve the document and those submitted with it, all or none. `seen` is the digest of the pages that were read.
 
-    Raises NotApprover, FactsChanged, OtherStage.
+    Raises NotApprover, FactsChanged, WrongStage.
     """
-    dispatch, row = locked(dispatch, actor, "approve_dispatch")
+    dispatch, row = lock_dispatch(dispatch, actor, "approve_dispatch")
     papers = submitted_with(dispatch, row)
     pages = pages_of(papers)
     for (member, paper), page in zip(papers, pages, strict=True):
         _require_approvable(member, paper, page, on, actor)
     if seen != digest_of(dispatch, "".join(pages)):
-        raise OtherStage(
+        raise WrongStage(
             "このページを開いた後に、書類の内容が変わりました。表示されている内容を、改めて確認してください。"
         )
     first = _approve(*papers[0], comment, on, actor)
     # Approving the first document may have changed the dates of the others, so they are reloaded.
-    others = [_approve(*locked(member, actor, "approve_dispatch"), comment, on, actor) for member, _ in papers[1:]]
-    _tell_drafter(first, "決裁されました", kinds.of(first).issue_url(first) if first.status == Status.DRAFT else "")
+    others = [
+        _approve(*lock_dispatch(member, actor, "approve_dispatch"), comment, on, actor) for member, _ in papers[1:]
+    ]
+    _notify_drafter(first, "決裁されました", kinds.of(first).issue_url(first) if first.status == Status.DRAFT else "")
     return next(member for member in (first, *others) if member == dispatch)
 
 
@@ -292,7 +300,7 @@ def _require_approvable(dispatch: Dispatch, row: Model, page: str, on: date, act
         raise NotApprover(why)
     if why := why_not_approvable(dispatch, row, page):
         found = kinds.of(dispatch).changes(row, dispatch) if dispatch.stage in (Approval.REQUESTED, LAPSED) else []
-        raise FactsChanged(found, _ASKED_AGAIN) if found else OtherStage(why)
+        raise FactsChanged(found, _ASKED_AGAIN) if found else WrongStage(why)
 
 
 def _title_of(approver: User, dispatch: Dispatch) -> str:
@@ -308,8 +316,8 @@ def _title_of(approver: User, dispatch: Dispatch) -> str:
 def _approve(dispatch: Dispatch, row: Model, comment: str, on: date, actor: User) -> Dispatch:
     dispatch.approval, dispatch.approved_on, dispatch.comment = Approval.APPROVED, on, comment.strip()
     dispatch.approved_by = "　".join(dict.fromkeys([actor.name, _title_of(actor, dispatch)]))[:300]
-    if kinds.of(dispatch).follow_approval(row, dispatch, on, actor):
-        describe(dispatch, row, dispatch.options)
+    if kinds.of(dispatch).on_approval_changed(row, dispatch, on, actor):
+        copy_description(dispatch, row, dispatch.options)
         dispatch.digest = digest_of(dispatch, kinds.of(dispatch).page(row, dispatch.options))
     return save(dispatch, actor, "approve_dispatch")
 
@@ -318,12 +326,12 @@ def _approve(dispatch: Dispatch, row: Model, comment: str, on: date, actor: User
 def return_dispatch(dispatch: Dispatch, *, reason: str, actor: User) -> Dispatch:
     """Return (差戻し) a document and its bundle to the drafter. An approved draft can be returned until it is issued.
 
-    Raises ReasonRequired, OtherStage.
+    Raises ReasonRequired, WrongStage.
     """
-    dispatch, row = locked(dispatch, actor, "return_dispatch")
+    dispatch, row = lock_dispatch(dispatch, actor, "return_dispatch")
     waits = dispatch.approval == Approval.REQUESTED and (dispatch.status == Status.DRAFT or dispatch.is_in_force)
     if not (waits or dispatch.stage == Approval.APPROVED):
-        raise OtherStage("この書類は、決裁待ちではないため、差し戻せません。")
+        raise WrongStage("この書類は、決裁待ちではないため、差し戻せません。")
     if not reason.strip():
         raise ReasonRequired(rules.RULES["return_dispatch"].label)
     papers = submitted_with(dispatch, row)
@@ -332,22 +340,22 @@ def return_dispatch(dispatch: Dispatch, *, reason: str, actor: User) -> Dispatch
         member.approval = Approval.RETURNED
         member.comment = reason.strip()
         save(member, actor, "return_dispatch", reason)
-        kinds.of(member).follow_approval(kinds.of(member).get(member.row), member, timezone.localdate(), actor)
-    _tell_drafter(papers[0][0], "差し戻されました")
+        kinds.of(member).on_approval_changed(kinds.of(member).get(member.row), member, timezone.localdate(), actor)
+    _notify_drafter(papers[0][0], "差し戻されました")
     return dispatch
 
 
-def _tell_drafter(dispatch: Dispatch, words: str, url: str = "") -> None:
+def _notify_drafter(dispatch: Dispatch, words: str, url: str = "") -> None:
     for user in drafter_or_successors(dispatch):
         notify(user, words, dispatch, url, _TO_SEND if dispatch.status == Status.DRAFT else "")
 
 
 @transaction.atomic
 def withdraw_dispatch(dispatch: Dispatch, *, actor: Actor) -> Dispatch:
-    """Withdraw a draft's approval request (決裁依頼の取下げ), so that it is a plain draft again. Raises OtherStage."""
-    dispatch, row = locked(dispatch, actor, "withdraw_dispatch")
+    """Withdraw a draft's approval request (決裁依頼の取下げ), so that it is a plain draft again. Raises WrongStage."""
+    dispatch, row = lock_dispatch(dispatch, actor, "withdraw_dispatch")
     if dispatch.status != Status.DRAFT:
-        raise OtherStage("下書きではないため、決裁依頼は取り下げられません。")
+        raise WrongStage("下書きではないため、決裁依頼は取り下げられません。")
     if Dispatch.objects.to_approve().filter(pk=dispatch.pk).exists():
         for user in (one for one in approvers(dispatch, row, timezone.localdate()) if one.pk != actor.pk):
             notify(user, "決裁の依頼が取り下げられました", dispatch)
@@ -380,7 +388,7 @@ def kept(kind: str, row: Model, *, actor: Actor, action: str) -> Iterator[None]:
     is_intact = dispatch.digest and dispatch.digest == digest_of(dispatch, paper_kind.page(row, dispatch.options))
     yield
     if is_intact:
-        describe(dispatch, row, dispatch.options)
+        copy_description(dispatch, row, dispatch.options)
         dispatch.digest = digest_of(dispatch, paper_kind.page(row, dispatch.options))
         save(dispatch, actor, action)
 
@@ -391,7 +399,7 @@ def void(kind: str, row: Any, *, actor: Actor, action: str) -> None:
     The editing service calls this under the draft's lock, after its writes. Nothing happens if those changed nothing.
     """
     dispatch = dispatch_for_draft(kinds.get(kind), row)
-    if dispatch.approval and row not in held_rows():
+    if dispatch.approval and row not in unchanged_rows():
         _notify_of_lapse(dispatch, but=actor.pk)
         withdraw_others(dispatch, row, actor, action)
         reset(dispatch)
@@ -416,7 +424,7 @@ def lapse_if_changed(dispatch: Dispatch) -> None:
     standing = ApprovalState.of(kind, kind.lock(dispatch.row))
     if (dispatch := standing.dispatch).approval in SUBMITTED and standing.is_void:
         _notify_of_lapse(dispatch)
-        _tell_drafter(dispatch, _LAPSED if dispatch.approval == Approval.APPROVED else _REQUEST_LAPSED)
+        _notify_drafter(dispatch, _LAPSED if dispatch.approval == Approval.APPROVED else _REQUEST_LAPSED)
         withdraw_others(dispatch, standing.row, SYSTEM, LAPSE)
         reset(dispatch, keeps_digest=True)
         save(dispatch, SYSTEM, LAPSE)
@@ -430,7 +438,7 @@ def present_stage(stage: str, dispatch: int | None) -> str:
     """
     rows = Dispatch.objects.submitted().select_related("key")
     one = rows.filter(pk=dispatch).first() if dispatch and stage in SUBMITTED else None
-    return LAPSED if one and is_void(noted(one)) else stage
+    return LAPSED if one and is_void(cache_draft_dispatch(one)) else stage
 
 
 def is_void(dispatch: Dispatch) -> bool:
@@ -446,13 +454,13 @@ def lapse_changed(now: datetime) -> None:
     error_isolation.each(list(Dispatch.objects.submitted()), lapse_if_changed)
 
 
-def note_facts(kind: str, row: Model, *, actor: Actor, action: str) -> None:
+def store_fact_snapshot(kind: str, row: Model, *, actor: Actor, action: str) -> None:
     """Store a snapshot of the facts from which a draft was made on its Dispatch.
 
     A service calls this after saving a new draft. Otherwise the snapshot is taken when the draft is submitted.
     """
     dispatch = dispatch_for_draft(kinds.get(kind), row)
-    describe(dispatch, row, dispatch.options)
+    copy_description(dispatch, row, dispatch.options)
     dispatch.made_from = snapshot(kinds.of(dispatch).facts(row), dispatch.key)
     save(dispatch, actor, action)
 
@@ -461,18 +469,18 @@ def note_facts(kind: str, row: Model, *, actor: Actor, action: str) -> None:
 def refresh_dispatch(dispatch: Dispatch, *, on: date, actor: Actor) -> Dispatch:
     """Update a draft with the current facts, which voids its approval. Does nothing if no fact has changed.
 
-    Raises OtherStage.
+    Raises WrongStage.
     """
-    dispatch, row = locked(dispatch, actor, "refresh_dispatch")
+    dispatch, row = lock_dispatch(dispatch, actor, "refresh_dispatch")
     kind = kinds.of(dispatch)
     if dispatch.status != Status.DRAFT:
-        raise OtherStage("下書きではないため、最新の内容は反映できません。")
+        raise WrongStage("下書きではないため、最新の内容は反映できません。")
     if kind.refresh_action != "refresh_dispatch":
-        raise OtherStage(f"{kind.label}のページで、最新の内容を反映してください。")
+        raise WrongStage(f"{kind.label}のページで、最新の内容を反映してください。")
     if kind.changes(row, dispatch):
         void(kind.code, row, actor=actor, action="refresh_dispatch")
         kind.take_facts(row, on, actor)
-        note_facts(kind.code, kind.get(dispatch.row), actor=actor, action="refresh_dispatch")
+        store_fact_snapshot(kind.code, kind.get(dispatch.row), actor=actor, action="refresh_dispatch")
     return dispatch_for_draft(kind, row)
 
 
@@ -492,14 +500,14 @@ def record_approval(
 ) -> Dispatch:
     """Record the outside approval of a document that was issued first, or correct an approval that was recorded.
 
-    A prompt report (速報) may be issued first. Raises OtherStage, ValidationError.
+    A prompt report (速報) may be issued first. Raises WrongStage, ValidationError.
     """
-    dispatch, row = locked(dispatch, actor, "record_approval")
+    dispatch, row = lock_dispatch(dispatch, actor, "record_approval")
     if dispatch.approval not in (Approval.OWED, Approval.RECORDED):
-        raise OtherStage("この書類には、記録する決裁がありません。")
+        raise WrongStage("この書類には、記録する決裁がありません。")
     mark_recorded(dispatch, row, approved_on, approver, on, actor, is_day_confirmed=is_day_confirmed)
     require_sent_after_approval(dispatch, row, "approved_on")
-    kinds.of(dispatch).follow_approval(row, dispatch, on, actor)
+    kinds.of(dispatch).on_approval_changed(row, dispatch, on, actor)
     return save(dispatch, actor, "record_approval")
 
 
@@ -526,7 +534,7 @@ def mark_recorded(
         faults["approved_on"] = "決裁を受けた日を入力してください。決裁の前には、発出できません。"
     elif day > on:
         faults["approved_on"] = f"決裁日は、本日（{format_date(on)}）までの日にしてください。"
-    elif fault := day_fault(day, row, on=on, is_confirmed=is_day_confirmed or is_expected, first=first):
+    elif fault := approval_date_error(day, row, on=on, is_confirmed=is_day_confirmed or is_expected, first=first):
         faults["approved_on"] = fault
     drafters = User.objects.filter(pk__in={actor.pk, *kind.drafters(row)} - {None}).values_list("name", flat=True)
     if not alphanumerics(approver):

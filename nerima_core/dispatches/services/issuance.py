@@ -17,7 +17,7 @@ from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services import approvals
 from nerima_core.dispatches.services.after_issue import mark_sent
 from nerima_core.dispatches.services.approvals import ApprovalState
-from nerima_core.dispatches.services.locks import describe, dispatch_for_draft, save
+from nerima_core.dispatches.services.locks import copy_description, dispatch_for_draft, save
 from nerima_core.history.errors import ReasonRequired
 from nerima_core.history.fact_snapshots import require_unchanged
 from nerima_core.history.write_context import Actor
@@ -39,8 +39,8 @@ class IssueDetails:
     is_day_confirmed: bool = False  # the user confirmed an `approved_on` that is long past
 
 
-NO_PARTICULARS = IssueDetails()
-_WHY_NOT: dict[str, str] = {
+NO_ISSUE_DETAILS = IssueDetails()
+_NOT_APPROVED_MESSAGES: dict[str, str] = {
     "": "決裁を受けていないため、この操作はできません。先に「決裁依頼」をしてください。",
     Approval.REQUESTED: "決裁待ちのため、この操作はできません。決裁されると、お知らせが届きます。",
     Approval.RETURNED: "差し戻されているため、この操作はできません。修正して、改めて「決裁依頼」をしてください。",
@@ -59,7 +59,7 @@ def issue(
     *,
     on: date,
     actor: Actor,
-    particulars: IssueDetails = NO_PARTICULARS,
+    particulars: IssueDetails = NO_ISSUE_DETAILS,
     options: Options | None = None,
     action: str = "",
 ) -> Iterator[Dispatch]:
@@ -67,7 +67,7 @@ def issue(
 
     On entry, the document's facts and approval are checked and its date is set; the service takes `issued_on` from the
     yielded Dispatch. On exit, the document is added to the register, and any sending takes effect.
-    Raises FactsChanged, NotApproved, ValidationError, and any error from the kind's `follow_sending`.
+    Raises FactsChanged, NotApproved, ValidationError, and any error from the kind's `on_sending_changed`.
     """
     standing = ApprovalState.of(kinds.get(kind), row, options or {})
     paper_kind, dispatch = standing.kind, standing.dispatch
@@ -91,7 +91,7 @@ def issue(
     yield dispatch
     if not (paper_kind.ways or dispatch.pk or dispatch.approval):
         return
-    describe(dispatch, row, standing.options)
+    copy_description(dispatch, row, standing.options)
     dispatch.department = dispatch.department or approvals.department_of(dispatch, on, actor)
     dispatch.replaces = dispatch.replaces or Dispatch.objects.of(kind, dispatch.row).filter(status__in=IN_FORCE).first()
     if (old := dispatch.replaces) is not None and old.is_in_force:
@@ -99,7 +99,7 @@ def issue(
         save(old, actor, action)
     save(dispatch, actor, action)
     if dispatch.sent_on:
-        paper_kind.follow_sending(row, dispatch, None, on, actor)
+        paper_kind.on_sending_changed(row, dispatch, None, on, actor)
     if dispatch.approval == Approval.REQUESTED and not was_requested:
         approvals.notify_approvers(dispatch, row, on)
 
@@ -114,7 +114,7 @@ def _require_possible_day(standing: ApprovalState, day: date, on: date) -> None:
     first = kind.case_began_on(standing.row)
     if (replaced := standing.dispatch.replaces) and replaced.issued_on:
         first = max(first, replaced.issued_on)
-    if kind.is_dated_at_issue and not kind.may_move_day(standing.row):
+    if kind.is_dated_at_issue and not kind.may_change_date(standing.row):
         first = max(first, standing.row.paper_day)
     if day < first:
         words = f"この書類は、{format_date(first)}より前には送付できません。送付した日を確認してください。"
@@ -139,7 +139,7 @@ def _settle_approval(standing: ApprovalState, given: IssueDetails, on: date, act
         )
     elif not standing.may_go_first:
         void = f"{approvals.CHANGED}改めて「決裁依頼」をしてください。"
-        raise NotApproved(void if standing.is_void else _WHY_NOT[standing.approval])
+        raise NotApproved(void if standing.is_void else _NOT_APPROVED_MESSAGES[standing.approval])
     elif standing.mode == Mode.RECORDED:
         approvals.reset(dispatch)
         dispatch.approval = Approval.OWED

@@ -10,7 +10,7 @@ from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 
 
-def locked(dispatch: Dispatch, actor: Actor, action: str) -> tuple[Dispatch, Any]:
+def lock_dispatch(dispatch: Dispatch, actor: Actor, action: str) -> tuple[Dispatch, Any]:
     """Lock and reload the document and its Dispatch, check the permission, and return (dispatch, document).
 
     The document is locked first, as in its own services. Raises NotPermitted.
@@ -26,7 +26,7 @@ def dispatch_for_draft(kind: PaperKind, row: Any) -> Dispatch:
     return _of_draft(kind.code, kind.key_of(row))
 
 
-def noted(draft: Dispatch) -> Dispatch:
+def cache_draft_dispatch(draft: Dispatch) -> Dispatch:
     """Put an already loaded draft Dispatch into the request cache of `dispatch_for_draft`, and return it."""
     remember(_of_draft, draft, draft.kind, draft.row)
     return draft
@@ -38,7 +38,7 @@ def _of_draft(code: str, key: int) -> Dispatch:
     return found or Dispatch(kind=code, row=key)
 
 
-def describe(dispatch: Dispatch, row: Any, options: Options) -> None:
+def copy_description(dispatch: Dispatch, row: Any, options: Options) -> None:
     """Copy the document's current title, organ, date, number, case and key to its Dispatch. Does not save."""
     about = kinds.of(dispatch).describe(row, options)
     dispatch.title, dispatch.organ, dispatch.paper_day = about.title[:300], about.organ, about.day

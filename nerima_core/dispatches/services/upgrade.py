@@ -12,9 +12,9 @@ from django.db.migrations.recorder import MigrationRecorder
 
 from nerima_core.common import municipality, schema_version
 from nerima_core.dispatches import kinds
-from nerima_core.dispatches.models import OUT, ApprovalPolicy, Dispatch, Status
+from nerima_core.dispatches.models import ISSUED_STATUSES, ApprovalPolicy, Dispatch, Status
 from nerima_core.dispatches.services import orphaned_drafts
-from nerima_core.dispatches.services.locks import describe, dispatch_for_draft
+from nerima_core.dispatches.services.locks import copy_description, dispatch_for_draft
 from nerima_core.history.casekeys import WardKeyMissing
 from nerima_core.history.keys import WrongKeys
 from nerima_core.history.write_context import SYSTEM
@@ -34,7 +34,7 @@ def after_migrate(using: str, **kwargs: Any) -> None:
         with transaction.atomic():
             ask_for_policy()
             register_issued()
-            with municipality.holding(reads_on_demand=True):
+            with municipality.cache_scope(reads_on_demand=True):
                 orphaned_drafts.drop_all()
     except WrongKeys, WardKeyMissing:  # a restore rehearsal runs without the municipality's keys
         sys.stderr.write("鍵が合わないため、発出簿は更新していません。鍵を設定して migrate を実行してください。\n")
@@ -54,12 +54,12 @@ def ask_for_policy() -> None:
 @transaction.atomic
 def register_issued() -> None:
     """Add each issued document that is missing from the register, recording it as sent on its issue date."""
-    with municipality.holding(reads_on_demand=True):
+    with municipality.cache_scope(reads_on_demand=True):
         for kind in kinds.every():
-            listed = Dispatch.objects.filter(kind=kind.code, status__in=OUT).values("row")
+            listed = Dispatch.objects.filter(kind=kind.code, status__in=ISSUED_STATUSES).values("row")
             for row in kind.issued_rows().exclude(pk__in=listed).order_by("pk") if kind.ways else ():
                 dispatch = dispatch_for_draft(kind, row)
-                describe(dispatch, row, {})
+                copy_description(dispatch, row, {})
                 if dispatch.key is not None and dispatch.key.erased_at is not None:
                     dispatch.private_number = ""
                 dispatch.status, dispatch.issued_on, dispatch.sent_on = Status.SENT, row.issued_on, row.issued_on

@@ -117,7 +117,7 @@ def omitted_texts(
     """
     kind = kinds.get(code)
     is_writer = rules.may(context["user"], kind.action)
-    return {"warnings": layout_omissions.warnings_of(kind, row, options or {}) if is_writer else []}
+    return {"warnings": layout_omissions.omission_warnings(kind, row, options or {}) if is_writer else []}
 
 
 @register.filter

@@ -11,7 +11,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.dispatches import kinds
-from nerima_core.dispatches.forms import ISSUING, LEFT, SendingForm
+from nerima_core.dispatches.forms import ALREADY_SENT, ISSUING, SendingForm
 from nerima_core.dispatches.models import LAPSED, Approval, Dispatch, Status
 from nerima_core.dispatches.numbers import NUMBER, number_field
 from nerima_core.dispatches.services.approvals import ApprovalState
@@ -48,7 +48,7 @@ def present_step(context: template.Context, code: str, row: Model, primary: bool
             "stage": LAPSED if standing.is_void else standing.dispatch.stage,
             "step": step,
             "url": f"{issue_url}?{back}",
-            "left_url": f"{issue_url}?{ISSUING}={LEFT}&{back}",
+            "left_url": f"{issue_url}?{ISSUING}={ALREADY_SENT}&{back}",
         }
     values |= {"stage": newest.stage, "dispatch": newest}
     if kind.print_route and rules.may(request.user, kind.print_route):

@@ -20,7 +20,7 @@ from nerima_core.dispatches import kinds, layout_omissions
 from nerima_core.dispatches.approval_bundles import pages_of, sheets_html, submitted_with
 from nerima_core.dispatches.forms import CancelSentForm, DecisionForm, RecordApprovalForm, ReturnForm, SendingForm
 from nerima_core.dispatches.models import Approval, Dispatch, Status
-from nerima_core.dispatches.register import marks_of, with_same_number
+from nerima_core.dispatches.register import cancellation_labels, with_same_number
 from nerima_core.dispatches.services import after_issue, approvals
 from nerima_core.history.errors import ReasonRequired
 from nerima_core.history.fact_snapshots import summary
@@ -89,7 +89,7 @@ class ApproveDispatchView(DispatchFormView):
     def page_context(self, form: Any) -> dict[str, Any]:
         dispatch = self.object
         kind = kinds.of(dispatch)
-        kind.note_look(self.paper, self.user)
+        kind.log_approver_access(self.paper, self.user)
         pages = pages_of(self.bundle)
         drafts = self.bundle if dispatch.status == Status.DRAFT else []
         refusals = (
@@ -99,7 +99,7 @@ class ApproveDispatchView(DispatchFormView):
         )
         cautions: list[str] = []
         for member, row in drafts:
-            cautions += [*kind.cautions(row), *layout_omissions.warnings_of(kind, row, member.options)]
+            cautions += [*kind.cautions(row), *layout_omissions.omission_warnings(kind, row, member.options)]
         twins = (with_same_number(kind, row, member.options) for member, row in drafts)
         return {
             "fragment": sheets_html(pages),
@@ -108,7 +108,9 @@ class ApproveDispatchView(DispatchFormView):
             "refusal": next(filter(None, refusals), ""),
             "may_return": dispatch.approval == Approval.REQUESTED or dispatch.stage == Approval.APPROVED,
             "changes": [change for member, row in drafts for change in kind.changes(row, member)],
-            "mark": lambda: marks_of([dispatch]).get(dispatch.pk),  # lazy, because a case page does not show it
+            "mark": lambda: cancellation_labels([dispatch]).get(
+                dispatch.pk
+            ),  # lazy, because a case page does not show it
             "cautions": list(dict.fromkeys(cautions)),
             "twin": next(filter(None, twins), None),
         }

@@ -16,14 +16,21 @@ from django.utils.functional import cached_property
 from nerima_core.common.views import htmx_redirect, return_url
 from nerima_core.dispatches import kinds, layout_omissions
 from nerima_core.dispatches.approval_bundles import sheets_html
-from nerima_core.dispatches.forms import ISSUING, LEFT, PRINT, approval_fields, left_fields, take_particulars
+from nerima_core.dispatches.forms import (
+    ALREADY_SENT,
+    ISSUING,
+    PRINT,
+    already_sent_fields,
+    approval_fields,
+    pop_issue_details,
+)
 from nerima_core.dispatches.kinds import Options
 from nerima_core.dispatches.models import SUBMITTED, Approval, Dispatch, Mode, approval_mode
 from nerima_core.dispatches.numbers import NUMBER, number_field
 from nerima_core.dispatches.previews import DatedPreview, dated_preview
 from nerima_core.dispatches.register import with_same_number
 from nerima_core.dispatches.services.approvals import ApprovalState, lapse_if_changed, submit_paper
-from nerima_core.dispatches.services.issuance import NO_PARTICULARS
+from nerima_core.dispatches.services.issuance import NO_ISSUE_DETAILS
 from nerima_core.dispatches.steps import AS_OFFERED, SUBMIT
 from nerima_core.dispatches.templatetags.dispatches import as_draft
 from nerima_core.printing import glyphs
@@ -36,7 +43,7 @@ from nerima_core.web.service_views import ServiceFormView
 _SUBMITTED = "{kind.approver_label}に決裁を依頼しました。決裁されると、お知らせが届きます。"
 
 
-def ask_approval(request: Any, kind: str, row: Any, options: Options | None = None) -> bool:
+def request_paper_approval(request: Any, kind: str, row: Any, options: Options | None = None) -> bool:
     """Request approval (決裁依頼) of a draft, and return whether that succeeded.
 
     The result or the error is added as a message for the next page.
@@ -60,7 +67,7 @@ class IssueMixin(ServiceFormView):
 
     paper_kind: str
     printed_fields: tuple[str, ...] = ()
-    particulars = NO_PARTICULARS
+    particulars = NO_ISSUE_DETAILS
     typed_options: Options | None = None
     omits_day = False  # whether the service's `issued_on` field was removed from the form
 
@@ -78,18 +85,18 @@ class IssueMixin(ServiceFormView):
 
     @cached_property
     def issuing(self) -> str:
-        """The issue page's mode: `PRINT` (issue and print) or `LEFT` (record as already sent).
+        """The issue page's mode: `PRINT` (issue and print) or `ALREADY_SENT` (record as already sent).
 
         It is "" for a kind of document that has no PDF.
         """
         if not self.standing.kind.print_route:
             return ""
         if self.request.method == "POST":
-            return LEFT if self.request.POST.get(ISSUING) == LEFT else PRINT
-        return LEFT if self.opens_as_left() and self.standing.may_issue else PRINT
+            return ALREADY_SENT if self.request.POST.get(ISSUING) == ALREADY_SENT else PRINT
+        return ALREADY_SENT if self.opens_as_left() and self.standing.may_issue else PRINT
 
     def opens_as_left(self) -> bool:
-        return self.request.GET.get(ISSUING) == LEFT
+        return self.request.GET.get(ISSUING) == ALREADY_SENT
 
     @property
     def prints(self) -> bool:
@@ -97,7 +104,7 @@ class IssueMixin(ServiceFormView):
 
     @property
     def has_left(self) -> bool:
-        return self.issuing == LEFT
+        return self.issuing == ALREADY_SENT
 
     @property
     def title(self) -> str:
@@ -107,7 +114,7 @@ class IssueMixin(ServiceFormView):
     def is_dated_today(self) -> bool:
         """Whether the document gets today's date when issued. An attached PDF, for example, keeps its own date."""
         kind = self.standing.kind
-        return not kind.is_dated_at_issue or kind.may_move_day(self.object)
+        return not kind.is_dated_at_issue or kind.may_change_date(self.object)
 
     @property
     def issue_label(self) -> str:
@@ -116,7 +123,7 @@ class IssueMixin(ServiceFormView):
         return f"{self.submit_label}して印刷" if self.prints else self.submit_label
 
     def get_form(self, form_class: Any = None) -> Any:
-        form = self._with_questions(super().get_form(form_class))
+        form = self._with_issue_fields(super().get_form(form_class))
         sent = self.request.POST
         if AS_OFFERED in (sent.get(ISSUING), sent.get(SUBMIT)):
             form.data = {name: form.get_initial_for_field(field, name) for name, field in form.fields.items()}
@@ -130,14 +137,14 @@ class IssueMixin(ServiceFormView):
     def asks_number(self) -> bool:
         return bool(self.standing.kind.blank_number_note)
 
-    def _with_questions(self, form: StepForm) -> StepForm:
+    def _with_issue_fields(self, form: StepForm) -> StepForm:
         standing = self.standing
         form.initial = {**form.initial, **standing.dispatch.options}
         ways = standing.kind.ways_of(self.object)
         if self.asks_number():
             form.fields = {NUMBER: number_field(standing.kind, self.object, standing.options)} | form.fields
         if self.has_left and ways:
-            form.fields = left_fields(ways) | form.fields
+            form.fields = already_sent_fields(ways) | form.fields
         if standing.may_record:
             form.fields |= approval_fields(required=False, help_text=self._approval_help())
             self._offer_joint_approval(form)
@@ -186,14 +193,14 @@ class IssueMixin(ServiceFormView):
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         if request.POST.get(SUBMIT) != AS_OFFERED or NUMBER in request.POST:
             return super().post(request, *args, **kwargs)
-        is_asked = ask_approval(request, self.paper_kind, self.object, self._printed(self.get_initial()))
+        is_asked = request_paper_approval(request, self.paper_kind, self.object, self._printed(self.get_initial()))
         return htmx_redirect(request, (return_url(request) or self.get_back_url()) if is_asked else request.path)
 
     def validate(self, form: Any) -> bool:
         if not form.is_valid():
             return False
         form.cleaned_data.pop(ISSUING, None)
-        self.particulars = take_particulars(form.cleaned_data)
+        self.particulars = pop_issue_details(form.cleaned_data)
         if self.printed_fields:
             self.typed_options = self._printed(form.cleaned_data)
             del self.standing
@@ -211,7 +218,7 @@ class IssueMixin(ServiceFormView):
             with page_versions.guard(self.request, self.get_shown_rows, self.route):
                 submit_paper(self.paper_kind, self.object, options=self.typed_options, on=self.today, actor=self.user)
             return self.object
-        if "number_checked" not in data and self._question_number(form):
+        if "number_checked" not in data and self._add_number_confirmation(form):
             raise ValidationError({"number_checked": "文書番号を改めるか、同じ番号でよいことを確認してください。"})
         return super().take(form)
 
@@ -236,7 +243,7 @@ class IssueMixin(ServiceFormView):
         dispatch = Dispatch.objects.of(kind.code, kind.key_of(self.object))[0]
         return kind.desk_url(dispatch) or reverse("record_sending", args=[dispatch.pk])
 
-    def _question_number(self, form: Any) -> bool:
+    def _add_number_confirmation(self, form: Any) -> bool:
         if self.twin is not None and self.standing.may_issue:
             form.fields["number_checked"] = forms.BooleanField(label="同じ文書番号で発出する")
         return "number_checked" in form.fields
@@ -248,7 +255,7 @@ class IssueMixin(ServiceFormView):
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         context = super().get_context_data(**kwargs)
-        self._question_number(context["form"])
+        self._add_number_confirmation(context["form"])
         show_confirmation(context["form"], "approved_on")
         context |= {"standing": self.standing, "twin": self.twin}
         if self.prints and self.standing.may_issue and getattr(self.object, "issued_on", None) is None:
@@ -261,7 +268,7 @@ class IssueMixin(ServiceFormView):
         standing = self.standing
         preview = DatedPreview() if standing.changes else dated_preview(standing, self.today)
         path = (self.route or self.request).path
-        query = {ISSUING: LEFT}
+        query = {ISSUING: ALREADY_SENT}
         if url := return_url(self.request):
             query["next"] = url
         context = {"obstacle": preview.obstacle, "left_url": f"{path}?{urlencode(query)}"}
@@ -293,7 +300,7 @@ class SubmitMixin(ServiceFormView):
     def finish(self, result: Any) -> Any:
         url = super().finish(result)
         if SUBMIT in self.request.POST:
-            ask_approval(self.request, self.paper_kind, result)
+            request_paper_approval(self.request, self.paper_kind, result)
         return url
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:

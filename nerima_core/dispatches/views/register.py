@@ -7,8 +7,8 @@ from django.db.models import Q, QuerySet
 from django.utils.html import format_html
 
 from nerima_core.dispatches import kinds
-from nerima_core.dispatches.models import HAS_LAPSED, OUT, Approval, Dispatch, Status
-from nerima_core.dispatches.register import marks_of, reused_numbers
+from nerima_core.dispatches.models import HAS_LAPSED, ISSUED_STATUSES, Approval, Dispatch, Status
+from nerima_core.dispatches.register import cancellation_labels, reused_numbers
 from nerima_core.dispatches.templatetags.dispatches import stage_chips
 from nerima_core.organization import features, rules
 from nerima_core.web.columns import DATE, Column
@@ -43,7 +43,7 @@ class DispatchListView(ListView):
         YearParameter(field="paper_day"),
         SelectFilter("kind", "種類"),
         SelectFilter("organ", "実施機関", pattern=".{1,130}"),
-        ChipFilter("status", choices=[(_WAITING, "決裁の手続中"), *((one, one.label) for one in OUT)]),
+        ChipFilter("status", choices=[(_WAITING, "決裁の手続中"), *((one, one.label) for one in ISSUED_STATUSES)]),
     ]
 
     def kind_choices(self) -> list[tuple[str, str]]:
@@ -54,7 +54,7 @@ class DispatchListView(ListView):
 
     def filter_queryset(self, rows: Any) -> Any:
         if self.values.get("status") != _WAITING:
-            rows = rows.filter(status__in=OUT, kind__in=[kind.code for kind in kinds.every() if kind.ways])
+            rows = rows.filter(status__in=ISSUED_STATUSES, kind__in=[kind.code for kind in kinds.every() if kind.ways])
         return super().filter_queryset(rows)
 
     def filter_status(self, rows: QuerySet, value: str) -> QuerySet:
@@ -64,12 +64,12 @@ class DispatchListView(ListView):
 
     def present(self, rows: Iterable[Any]) -> list[Any]:
         listed = list(rows)
-        marks, reused = marks_of(listed), reused_numbers(listed)
+        marks, reused = cancellation_labels(listed), reused_numbers(listed)
         for row in listed:
             may_read = rules.may(self.user, kinds.of(row).read_action)
             row.link = row.get_absolute_url() if may_read else ""
             row.shown_approver = row.approver if may_read else row.approved_by
-            is_unapproved = row.status in OUT and row.approval and not row.approved_on
+            is_unapproved = row.status in ISSUED_STATUSES and row.approval and not row.approved_on
             remarks = [
                 marks.get(row.pk),
                 row.return_note,

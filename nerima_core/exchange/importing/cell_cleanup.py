@@ -34,7 +34,7 @@ _DAY_PARTS = ["年", "月", "日"]
 _SERIAL_ZERO = date(1899, 12, 30)
 
 
-class Tidier:
+class CellCleaner:
     """A cleaner for one block's records, which rekeys their cells from the file's headings to the register's."""
 
     def __init__(self, sources: Sequence[SourceColumn], headings: Headings) -> None:
@@ -59,7 +59,7 @@ class Tidier:
             column = self.columns[label]
             if len(sources) > 1:
                 texts = [self._resolved(record, source.heading, column).strip() for source in sources]
-                cells[label] = self.cell(column, _joined(column, sources, texts, record), record.remarks)
+                cells[label] = self.cell(column, _combine_columns(column, sources, texts, record), record.remarks)
                 continue
             heading = sources[0].heading
             cells[label] = self.cell(column, self._resolved(record, heading, column), record.remarks)
@@ -131,14 +131,14 @@ class Tidier:
             return ""
         if isinstance(column.widget, Day | PartialDay):
             text = _day(column, short, remarks)
-        elif ticks.marked(short):
+        elif ticks.normalize_checkboxes(short):
             text = _ticked(column, short, remarks)
         elif column.kind is ValueKind.CHOICE:  # 「有・」 remains if 無 was struck through or deleted
             text = short.strip("・･／/、 　") or text
         return text
 
 
-def words_to_choose(cells: Iterable[str], *, is_multiple: bool) -> list[str]:
+def distinct_choices(cells: Iterable[str], *, is_multiple: bool) -> list[str]:
     """Return the distinct choice labels that occur in a column's cells, ignoring ditto marks and dashes."""
     found: dict[str, str] = {}
     for cell in cells:
@@ -154,7 +154,7 @@ def words_to_choose(cells: Iterable[str], *, is_multiple: bool) -> list[str]:
     return list(found.values())
 
 
-def _joined(column: Column, sources: Sequence[SourceColumn], texts: Sequence[str], record: Record) -> str:
+def _combine_columns(column: Column, sources: Sequence[SourceColumn], texts: Sequence[str], record: Record) -> str:
     """Combine the texts of several file columns into one cell. A mark such as ○ is replaced by its column's heading.
 
     Separate year, month and day columns form one date. Otherwise, several values for a single-value column are recorded
@@ -186,7 +186,7 @@ def _day(column: Column, text: str, remarks: list[Remark]) -> str:
         return day.isoformat()
 
     text = _SERIAL.sub(as_day, text)
-    return "" if text in _NO_DAY else used(dates.bare(text), column.label, remarks)
+    return "" if text in _NO_DAY else used(dates.strip_time_and_remarks(text), column.label, remarks)
 
 
 def _ticked(column: Column, text: str, remarks: list[Remark]) -> str:

@@ -19,18 +19,18 @@ from nerima_core.exchange.options import LeftOut
 from nerima_core.exchange.questions import Question, digest
 from nerima_core.exchange.rows import Omitted, Record, RowLocation, SourceColumn
 
-MOST_TURNED = 1_000  # the most rows that one swap may transpose into columns
+MAX_TRANSPOSED_ROWS = 1_000  # the most rows that one swap may transpose into columns
 Marks = dict[str, dict[int, int]]  # operation kind → row number → bit mask of the marked cells
 
 
-def filled(row: SheetRow) -> list[int]:
+def filled_positions(row: SheetRow) -> list[int]:
     """Return the column positions of the row's non-blank cells."""
     return [at for at, cell in enumerate(row.cells) if cell.strip()]
 
 
 def summary(row: SheetRow, mask: int = -1) -> str:
     """Return a preview of up to 80 characters of the row's text, from the cells in the bit mask `mask`."""
-    return "　".join(" ".join(row.cells[at].split()) for at in filled(row) if mask >> at & 1)[:80]
+    return "　".join(" ".join(row.cells[at].split()) for at in filled_positions(row) if mask >> at & 1)[:80]
 
 
 def likenesses(row: SheetRow) -> tuple[str, str]:
@@ -38,7 +38,7 @@ def likenesses(row: SheetRow) -> tuple[str, str]:
 
     Digits are ignored in the text of a row with fewer than three filled cells.
     """
-    positions = filled(row)
+    positions = filled_positions(row)
     text = name_key("\0".join(row.cells[at] for at in positions))
     return digest(re.sub(r"\d+", "", text) if len(positions) < 3 else text), digest(*map(str, positions))
 
@@ -88,7 +88,7 @@ class Layout:
         said = self.proposed[kind].get(number, 0) | self.applied[kind].get(number, 0)
         return said and said & ~self.undone[kind].get(number, 0)
 
-    def why_left(self, number: int, at: int) -> LeftOut:
+    def exclusion_reason(self, number: int, at: int) -> LeftOut:
         """Return the reason why the excluded cell in row `number`, column `at` is left out of the import."""
         if self.applied[OperationKind.LEAVE].get(number, 0) >> at & 1:
             return LeftOut.CHOSEN
@@ -115,19 +115,21 @@ class Layout:
             elif one.kind == OperationKind.SWAP:
                 bands = [band for band in bands if not _overlap(band, one.range)] + [one.range] * (not one.undoes)
             elif not one.kind:
-                bands = [band for band in bands if len(self.within(_common(band, one.range))) < len(self.within(band))]
+                bands = [
+                    band for band in bands if len(self.within(_intersection(band, one.range))) < len(self.within(band))
+                ]
         self.steps += [
             (Operation(OperationKind.SWAP, band, self.name), LeftOut.TITLE, band in proposed) for band in bands
         ]
         done = 0
         for band in sorted(bands):
             start = bisect_left(self.numbers, band.top)
-            end = min(bisect_right(self.numbers, band.bottom), start + MOST_TURNED)
+            end = min(bisect_right(self.numbers, band.bottom), start + MAX_TRANSPOSED_ROWS)
             self.areas += [Area(self, self.rows[done:start]), Area(self, self.rows[start:end], is_turned=True)]
             done = end
         self.areas = [area for area in (*self.areas, Area(self, self.rows[done:])) if area.rows]
         for one in self.operations:
-            self.lasting.append(self._lasting(one))
+            self.lasting.append(self._generalize(one))
             for cells in self._ranges(one) if one.kind not in (OperationKind.SWAP, OperationKind.FORM) else ():
                 self._apply(replace(one, range=cells, like=()))
 
@@ -139,7 +141,7 @@ class Layout:
         for area in self.areas:
             for number, own in area.likenesses.items():
                 if not like.isdisjoint(own):
-                    yield _common(area.range_of(number, number), one.range)
+                    yield _intersection(area.range_of(number, number), one.range)
 
     def _apply(self, one: Operation) -> None:
         """Apply one of the clerk's operations to its range.
@@ -158,7 +160,7 @@ class Layout:
             left, mask = self.applied[OperationKind.LEAVE], one.range.mask
             before = {row.number: left.get(row.number, 0) for row in self.within(one.range)}
             is_crossing = one.kind != OperationKind.LEAVE and any(
-                (mask & ~before[row.number]) >> at & 1 for row in self.within(one.range) for at in filled(row)
+                (mask & ~before[row.number]) >> at & 1 for row in self.within(one.range) for at in filled_positions(row)
             )
             self._mark(one.range, [one.kind], others.get(OperationKind(one.kind), []))
             for number, own in before.items() if is_crossing else ():
@@ -173,7 +175,7 @@ class Layout:
                     gains[kind][row.number] = gains[kind].get(row.number, 0) | mask
                     loses[kind][row.number] = loses[kind].get(row.number, 0) & ~mask
 
-    def _lasting(self, one: Operation) -> Operation:
+    def _generalize(self, one: Operation) -> Operation:
         """Generalize an operation so that it can be applied to the next file of the same shape.
 
         That file will have other rows in these positions, so a fixed range is kept only if it is part of the table's
@@ -226,7 +228,7 @@ def _overlap(one: Range, other: Range) -> bool:
     return one.top <= other.bottom and other.top <= one.bottom
 
 
-def _common(one: Range, other: Range) -> Range:
+def _intersection(one: Range, other: Range) -> Range:
     left = max(one.left, other.left)
     right = max(left - 1, min(one.right, other.right))  # gives an empty mask if the ranges share no column
     return Range(max(one.top, other.top), left, min(one.bottom, other.bottom), right)
@@ -262,7 +264,7 @@ class Area:
             column.cells = [row.at(at) for row in self.rows]
             column.unstruck = {index: row.unstruck[at] for index, row in enumerate(self.rows) if at in row.unstruck}
             column.covered = {
-                index: _turned(row.covered[at], numbers) for index, row in enumerate(self.rows) if at in row.covered
+                index: _transposed(row.covered[at], numbers) for index, row in enumerate(self.rows) if at in row.covered
             }
         return turned
 
@@ -287,7 +289,7 @@ class Area:
             return self.layout.mask(kind, number)
         return sum((self.layout.mask(kind, row.number) >> number - 1 & 1) << at for at, row in enumerate(self.rows))
 
-    def without_left(self, row: SheetRow) -> SheetRow:
+    def without_excluded(self, row: SheetRow) -> SheetRow:
         """Return the row with its excluded cells blanked."""
         if not (left := self.mask(OperationKind.LEAVE, row.number)):
             return row
@@ -296,9 +298,9 @@ class Area:
 
     def shown(self) -> list[SheetRow]:
         """Return the area's rows with their excluded cells blanked, skipping rows that are then empty."""
-        return [row for row in map(self.without_left, self.view) if any(map(str.strip, row.cells))]
+        return [row for row in map(self.without_excluded, self.view) if any(map(str.strip, row.cells))]
 
 
-def _turned(cell: Covered, numbers: list[int]) -> Covered:
+def _transposed(cell: Covered, numbers: list[int]) -> Covered:
     top, left, bottom, right = cell.merge
     return Covered(Merge(left + 1, bisect_left(numbers, top), right + 1, bisect_right(numbers, bottom) - 1), cell.text)

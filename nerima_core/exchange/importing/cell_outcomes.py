@@ -11,14 +11,14 @@ from nerima_core.common.paging import PER_PAGE
 from nerima_core.common.tables.datatypes import column_letter
 from nerima_core.common.tables.sheets import Merge, SheetRow
 from nerima_core.exchange.drafts import Draft
-from nerima_core.exchange.importing.cell_markings import Area, Layout, filled
+from nerima_core.exchange.importing.cell_markings import Area, Layout, filled_positions
 from nerima_core.exchange.importing.column_mapping import SERIAL
 from nerima_core.exchange.importing.operations import OperationKind
 from nerima_core.exchange.importing.workbook_reader import ParsedImport
 from nerima_core.exchange.options import LeftOut
 from nerima_core.exchange.rows import Record, RowLocation, SourceColumn
 
-MOST_ROWS = 120  # rows per part; a part ends sooner if its page of entries ends
+MAX_PART_ROWS = 120  # rows per part; a part ends sooner if its page of entries ends
 SHOWN = 120  # characters that are shown of each cell
 _GUESS = "?"  # used in place of a doubted heading: only the row that was guessed at is in doubt
 
@@ -42,7 +42,7 @@ class Cell(NamedTuple):
     source: SourceColumn | None = None
 
 
-class Spot(NamedTuple):
+class CellAddress(NamedTuple):
     """The address of a cell in an import: the index of its sheet, its row and its column."""
 
     sheet: int
@@ -53,7 +53,7 @@ class Spot(NamedTuple):
         return f"{column_letter(self.column)}{self.row}"
 
 
-class Fates:
+class CellOutcomes:
     """The import outcomes of all cells in all sheets, computed after the entries have been checked.
 
     Without `drafts`, a cell is unresolved only if it is not mapped to a field.
@@ -74,8 +74,8 @@ class Fates:
                     one.column or ("" if one.is_risky else _GUESS) for one in draft.questions
                 }
         self.counts = [Counter[str]() for _ in self.layouts]
-        self.spots: dict[RowLocation, dict[str, Spot]] = {}
-        self.unplaced: dict[str, tuple[Spot, int]] = {}
+        self.spots: dict[RowLocation, dict[str, CellAddress]] = {}
+        self.unplaced: dict[str, tuple[CellAddress, int]] = {}
         for index, layout in enumerate(self.layouts):
             for row, cells in self.rows_of(layout):
                 for cell in cells:
@@ -86,16 +86,19 @@ class Fates:
         if cell.source is None or cell.record is None:
             return
         if cell.source.target:
-            self.spots.setdefault(cell.record.place, {}).setdefault(cell.source.target, Spot(index, number, cell.at))
+            self.spots.setdefault(cell.record.place, {}).setdefault(
+                cell.source.target, CellAddress(index, number, cell.at)
+            )
         elif cell.fate == CellOutcome.OPEN:
-            first, count = self.unplaced.get(cell.source.heading, (Spot(index, number, cell.at), 0))
+            first, count = self.unplaced.get(cell.source.heading, (CellAddress(index, number, cell.at), 0))
             self.unplaced[cell.source.heading] = (first, count + 1)
 
     def rows_of(self, layout: Layout) -> Iterator[tuple[SheetRow, list[Cell]]]:
         """Yield each row of the sheet with the import outcomes of its non-empty cells."""
         if layout.why:
             yield from (
-                (row, [Cell(at, CellOutcome.LEFT_OUT, layout.why.label) for at in filled(row)]) for row in layout.rows
+                (row, [Cell(at, CellOutcome.LEFT_OUT, layout.why.label) for at in filled_positions(row)])
+                for row in layout.rows
             )
             return
         for area in layout.areas:
@@ -105,12 +108,12 @@ class Fates:
                     layout.mask(OperationKind.HEADING, row.number),
                 )
                 cells = [
-                    Cell(at, CellOutcome.LEFT_OUT, layout.why_left(row.number, at).label)
+                    Cell(at, CellOutcome.LEFT_OUT, layout.exclusion_reason(row.number, at).label)
                     if left >> at & 1
                     else Cell(at, CellOutcome.HEADING)
                     if heads >> at & 1
                     else self._of_value(area, row, index, at)
-                    for at in filled(row)
+                    for at in filled_positions(row)
                 ]
                 yield row, cells
 
@@ -161,7 +164,7 @@ class Fates:
             for row, cells in self.rows_of(layout):
                 record = next((cell.record for cell in cells if cell.record), None)
                 own = self.pages.get(record.place, page) if record else page
-                if len(rows) == MOST_ROWS or (has_entries and own > page):
+                if len(rows) == MAX_PART_ROWS or (has_entries and own > page):
                     yield _part(index, page, layout, rows)
                     rows, has_entries = [], False
                 page, has_entries = max(page, own), has_entries or record is not None
@@ -187,12 +190,12 @@ def _part(index: int, page: int, layout: Layout, rows: list[tuple[SheetRow, list
         "width": width,
         "is_turned": is_turned,
         "headings": [headings.get(at, "") for at in range(width)],
-        "rows": [[row.number, _drawn(row, cells, width, spans, numbers)] for row, cells in rows],
+        "rows": [[row.number, _table_cells(row, cells, width, spans, numbers)] for row, cells in rows],
     }
     return {"sheet": index, "first_row": numbers[0], "page": page, "content": content}
 
 
-def _drawn(
+def _table_cells(
     row: SheetRow, cells: list[Cell], width: int, spans: Mapping[tuple[int, int], Merge], numbers: list[int]
 ) -> list[list[Any]]:
     """Return [position, text, outcome, label, colspan, rowspan] for each <td> of the row.

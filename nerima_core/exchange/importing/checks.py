@@ -15,7 +15,7 @@ from nerima_core.common.tables.reader import read_as_seen
 from nerima_core.common.tables.sheets import Book
 from nerima_core.exchange.drafts import Draft
 from nerima_core.exchange.errors import ColumnsMissing, Unreadable
-from nerima_core.exchange.importing.workbook_reader import ParsedImport, understand
+from nerima_core.exchange.importing.workbook_reader import ParsedImport, parse_workbooks
 from nerima_core.exchange.options import Options
 from nerima_core.exchange.registers import Register
 from nerima_core.exchange.resources import Checked, RegisterResource, Step, no_step
@@ -45,7 +45,7 @@ def interpret(register: Register, books: Sequence[Book], options: Options) -> Pa
     if not any(sheet.rows for book in books for sheet in book.sheets):
         raise Unreadable("表にデータがありません。")
     try:
-        return understand(books, register.resource().columns, options)
+        return parse_workbooks(books, register.resource().columns, options)
     except TableError as refusal:
         raise Unreadable(str(refusal)) from refusal
 

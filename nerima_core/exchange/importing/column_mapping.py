@@ -8,7 +8,7 @@ from functools import cache, lru_cache
 
 from nerima_core.common.text import name_key
 from nerima_core.exchange.columns import Column
-from nerima_core.exchange.importing.synonyms import gist
+from nerima_core.exchange.importing.synonyms import normalize_synonyms
 from nerima_core.exchange.rows import ASIDE, SUGGESTED, SourceColumn
 
 CHOSEN, EXACT, SYNONYM, GUESSED, SERIAL = "chosen", "exact", "synonym", "guessed", "serial"
@@ -72,7 +72,7 @@ class Headings:
         self.known |= {heading_key(label): (label, EXACT) for label in self.columns}
         labels = defaultdict(set)
         for key, (label, _) in self.known.items():
-            labels[gist(key)].add(label)
+            labels[normalize_synonyms(key)].add(label)
         self.alike = {key: same.pop() for key, same in labels.items() if len(same) == 1 and key}
         self._nearest = cache(self._find_nearest)  # cached, because a header may be repeated on each printed page
         self.chosen = {}
@@ -116,7 +116,7 @@ class Headings:
 
     def _find_alike(self, key: str) -> str:
         named = self.known.get(key.removesuffix("名称").removesuffix("名"))
-        return named[0] if named else self.alike.get(gist(key), "")
+        return named[0] if named else self.alike.get(normalize_synonyms(key), "")
 
     def label_by_values(self, texts: Sequence[str]) -> str:
         """Return the register heading whose value pattern (years, for example) matches all `texts`, or "".
@@ -146,9 +146,9 @@ class Headings:
             rivals[source.target].append(source)
         for label, same in list(rivals.items()):
             if label and (other := self.columns[label].counterpart) and other not in rivals and len(same) == 2:
-                rivals[other] = _split(same, other)
+                rivals[other] = _reassign_holder_column(same, other)
             if label:
-                _settle(same)
+                _keep_best_match(same)
         free = [label for label, column in self.columns.items() if label not in rivals and not column.readonly]
         for source in sources:
             if (
@@ -171,7 +171,7 @@ class Headings:
         return keys[close[0]] if close else ""
 
 
-def _split(pair: list[SourceColumn], other: str) -> list[SourceColumn]:
+def _reassign_holder_column(pair: list[SourceColumn], other: str) -> list[SourceColumn]:
     """Reassign one of two columns with the same target to the counterpart `other`, and return it in a list.
 
     Of two department or activity columns, one is for the user of the data and one for its holder. The holder's column
@@ -188,7 +188,7 @@ def _split(pair: list[SourceColumn], other: str) -> list[SourceColumn]:
     return [holder]
 
 
-def _settle(rivals: list[SourceColumn]) -> None:
+def _keep_best_match(rivals: list[SourceColumn]) -> None:
     """Keep the best of several file columns that map to the same target, and unmap the others.
 
     Columns that the user chose, or that share the best one's top-level heading, are kept too.

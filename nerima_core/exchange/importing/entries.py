@@ -9,9 +9,15 @@ from nerima_core.common.tables.datatypes import column_letter
 from nerima_core.common.tables.sheets import SheetRow
 from nerima_core.exchange.cells import Name
 from nerima_core.exchange.drafts import Remark
-from nerima_core.exchange.importing.cell_markings import Area, Layout, filled, summary
+from nerima_core.exchange.importing.cell_markings import Area, Layout, filled_positions, summary
 from nerima_core.exchange.importing.column_mapping import Headings
-from nerima_core.exchange.importing.header_detection import NO_HEADING, Parts, distinct, sources_of, stacked
+from nerima_core.exchange.importing.header_detection import (
+    NO_HEADING,
+    Parts,
+    distinct_columns,
+    source_columns,
+    stack_headings,
+)
 from nerima_core.exchange.importing.operations import OperationKind, Range
 from nerima_core.exchange.importing.table_detection import SECOND_LINE
 from nerima_core.exchange.options import LeftOut, Options
@@ -90,13 +96,13 @@ class EntryReader:
             self.blocks.append(Block(area.layout, self.blocks[-1].header, list(copies.values())))
         upper: Parts = {}
         for raw in area.view:
-            row, heads = area.without_left(raw), masks.get(raw.number, 0)
+            row, heads = area.without_excluded(raw), masks.get(raw.number, 0)
             upper = self._head(upper, row, heads) if heads else {}
-            cells = [at for at in filled(row) if not heads >> at & 1]
+            cells = [at for at in filled_positions(row) if not heads >> at & 1]
             if cells:
                 self._take(row, cells, heads)
             elif row is not raw and not heads:
-                self._pass(raw)
+                self._skip_excluded_row(raw)
         if self.header:
             self._make_columns(goes_on=area.is_turned and (self.first is not None or self.goes_on))
         self._finish()
@@ -106,7 +112,9 @@ class EntryReader:
 
         If so for its first row, a transposed area continues the previous entry.
         """
-        return any(self.area.layout.mask(OperationKind.CONTINUE, row.number) >> at & 1 for at in filled(row)[:1])
+        return any(
+            self.area.layout.mask(OperationKind.CONTINUE, row.number) >> at & 1 for at in filled_positions(row)[:1]
+        )
 
     def _heads(self, row: SheetRow) -> int:
         """Return the bit mask of the row's heading cells, including those that a merged heading covers.
@@ -120,10 +128,10 @@ class EntryReader:
         return mask if mask and any(mask >> at & 1 and row.shown(at).strip() for at in range(row.width)) else 0
 
     def _head(self, upper: Parts, row: SheetRow, heads: int) -> Parts:
-        if not upper and not self.area.is_form and all(heads >> at & 1 for at in filled(row)):
+        if not upper and not self.area.is_form and all(heads >> at & 1 for at in filled_positions(row)):
             self.parts = {}
         is_merged = bool(self.header and self.header[-1].covered)
-        upper = stacked(upper, row, heads, is_merged=is_merged)
+        upper = stack_headings(upper, row, heads, is_merged=is_merged)
         self.parts |= upper
         self.header.append(row)
         return upper
@@ -131,7 +139,7 @@ class EntryReader:
     def _make_columns(self, *, goes_on: bool) -> None:
         """Turn the pending heading rows into columns, starting a new block unless the previous entry continues."""
         area, merged = self.area, {at: cell for row in self.header for at, cell in row.covered.items()}
-        self.columns = sources_of(self.parts, merged, is_turned=area.is_turned)
+        self.columns = source_columns(self.parts, merged, is_turned=area.is_turned)
         if not (goes_on and self.blocks):
             self._finish()
             numbers = "〜".join(dict.fromkeys(str(row.number) for row in (self.header[0], self.header[-1])))
@@ -140,7 +148,7 @@ class EntryReader:
             )
         known = {source.heading: source for source in self.blocks[-1].sources}
         self.columns = {at: known.get(source.heading, source) for at, source in self.columns.items()}
-        self.blocks[-1].sources += [source for source in distinct(self.columns) if source.heading not in known]
+        self.blocks[-1].sources += [source for source in distinct_columns(self.columns) if source.heading not in known]
         self.headings.match(self.blocks[-1].sources)
         self.width = -1 if area.is_turned else max(len(row.cells) for row in self.header)
         self.header = []
@@ -150,7 +158,7 @@ class EntryReader:
         if not (self.parts or self.columns or self.is_headless):
             self._leave_open(row, cells)
             return
-        goes_on = self._goes_on(cells, continued)
+        goes_on = self._continues_entry(cells, continued)
         if self.header:
             self._make_columns(goes_on=goes_on)
         elif self.is_headless and not self.columns:
@@ -177,7 +185,7 @@ class EntryReader:
         self._add(record, row, cells, columns, heads, is_first=not goes_on)
         self._check(record, row, goes_on=goes_on)
 
-    def _goes_on(self, cells: list[int], continued: int) -> bool:
+    def _continues_entry(self, cells: list[int], continued: int) -> bool:
         if self.record is None:
             return False
         if not self.area.is_turned:
@@ -217,7 +225,7 @@ class EntryReader:
         if not (at and heads >> (at - 1) & 1 and at - 1 in self.columns):
             return False
         above, own = self.area.rows[at - 1], self.area.rows[at]
-        return filled(above)[-1:] == filled(own)[:1] == [row.number - 1]
+        return filled_positions(above)[-1:] == filled_positions(own)[:1] == [row.number - 1]
 
     def _leave_open(self, row: SheetRow, cells: list[int]) -> None:
         area = self.area
@@ -239,13 +247,13 @@ class EntryReader:
         carried = area.mask(OperationKind.CARRY, below[0].number) if below else 0
         return bool(carried) and all(carried >> at & 1 and not below[0].shown(at).strip() for at in cells)
 
-    def _pass(self, raw: SheetRow) -> None:
+    def _skip_excluded_row(self, raw: SheetRow) -> None:
         """Skip an excluded row, but note the department that it names and any values to carry down from it."""
         self.band = self.area.bands.get(raw.number, self.band)
-        if self.carries and (cells := filled(raw)):
+        if self.carries and (cells := filled_positions(raw)):
             if self.header:
                 self._make_columns(goes_on=False)
-            if self.area.layout.why_left(*self.area.cell(raw.number, cells[0])) not in _NO_SOURCE:
+            if self.area.layout.exclusion_reason(*self.area.cell(raw.number, cells[0])) not in _NO_SOURCE:
                 self._note_texts(raw)
 
     def _note_texts(self, row: SheetRow) -> None:
@@ -362,12 +370,12 @@ class EntryReader:
         for _, source, text in sorted(pieces, key=lambda piece: piece[0]) if self.area.is_turned else pieces:
             heading = source.heading
             if cells.get(heading) and text:
-                self._doubt_name(record, source, cells[heading], text)
+                self._question_joined_name(record, source, cells[heading], text)
                 cells[heading] = f"{cells[heading].rstrip()}\n{text}"
             elif not cells.get(heading):
                 cells[heading] = text
 
-    def _doubt_name(self, record: Record, source: SourceColumn, first: str, second: str) -> None:
+    def _question_joined_name(self, record: Record, source: SourceColumn, first: str, second: str) -> None:
         """Add a question if two cells of a single-record sheet (単票) are being joined into one name.
 
         In such a sheet, the cell beside a name may contain anything.

@@ -12,7 +12,7 @@ from nerima_core.common.limits import MAX_TEXT
 from nerima_core.exchange.columns import Column
 from nerima_core.exchange.importing.operations import Operation, OperationKind, Range
 from nerima_core.exchange.importing.unresolved_cells import ACCEPT
-from nerima_core.exchange.rows import correction_words
+from nerima_core.exchange.rows import correction_label
 
 UNDO, TARGET, CHOICE, ALL, EACH, COLUMNS = "undo", "target", "choice", "all", "each", "columns"
 ANSWERED = "この確認事項は、既に回答済みか、内容が変わっています。現在の確認事項に回答してください。"
@@ -197,7 +197,7 @@ class FillForm(ProjectForm):
         super().__init__(*args, **kwargs)
         self.cells = cells
         for name, cell in cells.items():
-            self.fields[name] = forms.CharField(label=correction_words(cell), max_length=MAX_TEXT, required=False)
+            self.fields[name] = forms.CharField(label=correction_label(cell), max_length=MAX_TEXT, required=False)
 
     def arguments(self) -> dict[str, Any]:
         """Return a correction for each field that was filled in, and a note, as arguments for `services.review`."""
@@ -234,4 +234,4 @@ class CorrectionForm(ProjectForm):
         data = self.cleaned_data
         text = data.get("choice") or data["text"]
         correction = self.place | {"column": self.label, "text": text, "alike": data["alike"]}
-        return {"corrections": [correction], "note": f"{correction_words(correction)}を修正"}
+        return {"corrections": [correction], "note": f"{correction_label(correction)}を修正"}

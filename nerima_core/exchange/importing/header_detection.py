@@ -5,12 +5,12 @@ from typing import NamedTuple
 
 from nerima_core.common.tables.datatypes import column_letter
 from nerima_core.common.tables.sheets import SheetRow
-from nerima_core.exchange.importing.cell_markings import filled
+from nerima_core.exchange.importing.cell_markings import filled_positions
 from nerima_core.exchange.importing.column_mapping import Headings
 from nerima_core.exchange.rows import SourceColumn
 
 FIRST_ROWS = 30  # the header is looked for among this many first rows
-DEEPEST = 3  # the most rows that a header can have
+MAX_HEADER_ROWS = 3  # the most rows that a header can have
 NO_HEADING = "（{letter}列）"
 Parts = dict[int, tuple[str, ...]]  # column index → the parts of its heading, from the top row down
 
@@ -31,21 +31,21 @@ def find_header(rows: Sequence[SheetRow], headings: Headings, told: int | None =
     starts = [at for at, row in enumerate(rows) if row.number >= told][:1] if told else range(len(rows[:FIRST_ROWS]))
     if not starts:
         return Header(len(rows), len(rows), 0)
-    spans = [(start, start + depth) for depth in range(1, DEEPEST + 1) for start in starts]
+    spans = [(start, start + depth) for depth in range(1, MAX_HEADER_ROWS + 1) for start in starts]
     found = [
-        Header(start, end, headings.score(parts_of(rows[start:end]).values()))
+        Header(start, end, headings.score(heading_parts(rows[start:end]).values()))
         for start, end in spans
         if end <= len(rows) and all(_is_subheading(rows[at - 1], rows[at]) for at in range(start + 1, end))
     ]
-    start, end, _ = max(found, key=lambda one: (one.score, 0 if one.score else len(filled(rows[one.start]))))
-    while not told and start and is_joined(rows[start]) and end - start < DEEPEST:
+    start, end, _ = max(found, key=lambda one: (one.score, 0 if one.score else len(filled_positions(rows[one.start]))))
+    while not told and start and is_merged_with_above(rows[start]) and end - start < MAX_HEADER_ROWS:
         start -= 1
-    while end < len(rows) and end - start < DEEPEST and _continues_header(rows[start:end], rows[end], headings):
+    while end < len(rows) and end - start < MAX_HEADER_ROWS and _continues_header(rows[start:end], rows[end], headings):
         end += 1
-    return Header(start, end, headings.score(parts_of(rows[start:end]).values()))
+    return Header(start, end, headings.score(heading_parts(rows[start:end]).values()))
 
 
-def is_joined(row: SheetRow) -> bool:
+def is_merged_with_above(row: SheetRow) -> bool:
     """Return whether any cell of the row is merged with the cell above it."""
     return any(map(row.continues, row.covered))
 
@@ -55,8 +55,8 @@ def _is_subheading(upper: SheetRow, lower: SheetRow) -> bool:
 
     A subheading row is merged with the row above or fills one of its gaps. A data row does neither.
     """
-    above = filled(upper)
-    return len(above) > 1 and (is_joined(lower) or bool(set(filled(lower)) - set(above)))
+    above = filled_positions(upper)
+    return len(above) > 1 and (is_merged_with_above(lower) or bool(set(filled_positions(lower)) - set(above)))
 
 
 def _continues_header(header: Sequence[SheetRow], row: SheetRow, headings: Headings) -> bool:
@@ -64,23 +64,23 @@ def _continues_header(header: Sequence[SheetRow], row: SheetRow, headings: Headi
 
     An example is the subheadings 氏名 and 住所 under 記録項目.
     """
-    if is_joined(row):
+    if is_merged_with_above(row):
         return True
-    named = filled(header[-1])
-    gaps = [at for at in filled(row) if named and at > named[0] and at not in named]
+    named = filled_positions(header[-1])
+    gaps = [at for at in filled_positions(row) if named and at > named[0] and at not in named]
     required = [at for at in named if (label := headings.label_of(header[-1].at(at))) and label in headings.required]
     return bool(gaps and required) and not any(row.at(at) for at in required)
 
 
-def parts_of(header: Sequence[SheetRow]) -> Parts:
+def heading_parts(header: Sequence[SheetRow]) -> Parts:
     """Return a dict from column index to that column's heading parts in the header rows, from the top down."""
     parts: Parts = {}
     for index, row in enumerate(header):
-        parts = stacked(parts, row, -1, is_merged=bool(index and header[index - 1].covered))
+        parts = stack_headings(parts, row, -1, is_merged=bool(index and header[index - 1].covered))
     return parts
 
 
-def stacked(above: Parts, row: SheetRow, mask: int, *, is_merged: bool) -> Parts:
+def stack_headings(above: Parts, row: SheetRow, mask: int, *, is_merged: bool) -> Parts:
     """Add the cells of `row` as subheadings under the headings `above`, for the columns in the bit `mask`.
 
     Unless the row above has merged cells (`is_merged`), as in a CSV, an upper heading applies to the lower ones up to
@@ -97,7 +97,7 @@ def stacked(above: Parts, row: SheetRow, mask: int, *, is_merged: bool) -> Parts
     return parts
 
 
-def sources_of(parts: Parts, merged: Mapping[int, object], *, is_turned: bool) -> dict[int, SourceColumn]:
+def source_columns(parts: Parts, merged: Mapping[int, object], *, is_turned: bool) -> dict[int, SourceColumn]:
     """Return a dict from column index to a SourceColumn for its heading.
 
     Columns under one merged heading share a SourceColumn. So do repeated headings in a transposed sheet, such as a
@@ -118,6 +118,6 @@ def sources_of(parts: Parts, merged: Mapping[int, object], *, is_turned: bool) -
     return found
 
 
-def distinct(sources: Mapping[int, SourceColumn]) -> list[SourceColumn]:
+def distinct_columns(sources: Mapping[int, SourceColumn]) -> list[SourceColumn]:
     """Return the source columns from left to right, without duplicates."""
     return list({id(source): source for _, source in sorted(sources.items())}.values())

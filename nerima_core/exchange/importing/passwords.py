@@ -88,7 +88,7 @@ def _place_in_text(register: Register, name: str, content: bytes) -> str:
 
 def _places(sheet: Sheet, headings: Headings, *, lists_accounts: bool) -> Iterator[str]:
     for aside in sheet.asides:
-        if _is_told(_plain(aside.text)):
+        if _states_secret(_plain(aside.text)):
             yield str(aside.kind)
     if any(map(_has_mention, sheet.rows)):
         yield from _places_in_cells(sheet, headings, lists_accounts=lists_accounts)
@@ -126,7 +126,7 @@ def _places_in_cells(sheet: Sheet, headings: Headings, *, lists_accounts: bool) 
         labels = labels if lists_accounts else labels & left_out.keys()
         if _lists_items(cells):
             labels = set()
-        if _has_labelled_secret(cells, labels) or any(map(_is_told, left_out.values())):
+        if _has_labelled_secret(cells, labels) or any(map(_states_secret, left_out.values())):
             yield f"{number}行目"
         suspected |= labels
 
@@ -173,7 +173,7 @@ def _is_secret(text: str, *, in_any_script: bool = False) -> bool:
     return not _NO_SECRET.fullmatch(text) and (in_any_script or bool(_TYPED.fullmatch(text)))
 
 
-def _is_told(text: str) -> bool:
+def _states_secret(text: str) -> bool:
     return len(text) <= _LONGEST_CELL and any(map(_is_secret, _IN_A_NOTE.findall(text)))
 
 

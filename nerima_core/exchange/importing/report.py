@@ -29,7 +29,7 @@ def notes(found: ParsedImport, options: Options) -> list[Remark]:
         for heading, source in found.sources.items()
         if source.verdict in (SYNONYM, ALIKE)
     ]
-    told += [Remark(heading, _left_aside(found.sources[heading])) for heading in found.left_aside]
+    told += [Remark(heading, _ignored_column_note(found.sources[heading])) for heading in found.left_aside]
     told += [
         Remark(label, f"「{label}」が空欄の行は「{text}」としました。登録済みの値は変えません。")
         for label, text in options.constants.items()
@@ -49,7 +49,7 @@ def _swaps(found: ParsedImport) -> Iterator[str]:
 def column_questions(found: ParsedImport, options: Options) -> list[Question]:
     """Return an unanswered question for each file column that has content but is not yet mapped to the register."""
     asked = [
-        Question(heading, _left_aside(source))
+        Question(heading, _ignored_column_note(source))
         for heading, source in found.sources.items()
         if is_open(source) and found.examples[heading] and heading != OUTSIDE
     ]
@@ -59,7 +59,7 @@ def column_questions(found: ParsedImport, options: Options) -> list[Question]:
     return [question for question in asked if not options.accepts(question)]
 
 
-def _left_aside(source: SourceColumn) -> str:
+def _ignored_column_note(source: SourceColumn) -> str:
     words = f"列「{source.heading}」は{'連番のため、' if source.verdict == SERIAL else ''}取り込みません。"
     if source.suggestion:
         words += f"「{source.suggestion}」のことであれば、列の対応を指定してください。"
@@ -109,10 +109,10 @@ def unknown_values(drafts: Sequence[Draft]) -> Iterator[dict[str, Any]]:
     choices = {(one.column, one.value): one.choices for draft in drafts for one in draft.unknown}
     rows = Counter((one.column, one.value) for draft in drafts for one in draft.unknown)
     for (column, value), count in rows.most_common(ASKED):
-        yield {"column": column, "value": value, "rows": count, "near": nearest(value, choices[column, value])}
+        yield {"column": column, "value": value, "rows": count, "near": closest_choices(value, choices[column, value])}
 
 
-def nearest(value: str, choices: Sequence[str]) -> list[str]:
+def closest_choices(value: str, choices: Sequence[str]) -> list[str]:
     """Return up to three of `choices` that most resemble `value`."""
     return difflib.get_close_matches(value[:100], choices, n=3, cutoff=0.4)
 

@@ -10,7 +10,7 @@ from django.db.models import Q
 from nerima_core.common.tables.sheets import Book
 from nerima_core.common.text import name_key
 from nerima_core.exchange.importing import single_record_sheets
-from nerima_core.exchange.importing.cell_markings import MOST_TURNED
+from nerima_core.exchange.importing.cell_markings import MAX_TRANSPOSED_ROWS
 from nerima_core.exchange.importing.column_mapping import Headings
 from nerima_core.exchange.importing.header_detection import find_header
 from nerima_core.exchange.importing.operations import Operation, OperationKind
@@ -26,14 +26,14 @@ MOST_ANSWERS = 500
 
 def recall(register: Register, books: Sequence[Book], options: Options) -> tuple[str, Options]:
     """Return the signature of the files' layout, and `options` merged over the mappings saved for that layout."""
-    key = _told_signature(books, options.operations) or _found_signature(
+    key = _marked_signature(books, options.operations) or _detected_signature(
         books, Headings(register.resource().columns, {})
     )
     if options.is_complete:
         return key, options
     candidates = ImportMatching.objects.filter(Q(signature=key) | ~Q(operations=[]), register=register.code)
     fitting = [
-        one for one in candidates.order_by("-pk") if (_told_signature(books, one.operations) or key) == one.signature
+        one for one in candidates.order_by("-pk") if (_marked_signature(books, one.operations) or key) == one.signature
     ]
     kept = max(fitting, key=lambda one: bool(one.operations), default=None)
     if kept is None or not (kept.columns or kept.values or kept.operations or kept.accepted):
@@ -59,11 +59,11 @@ def _signature(words: Iterable[str]) -> str:
     return hashlib.sha256("\n".join(keys).encode()).hexdigest() if keys else ""
 
 
-def _found_signature(books: Sequence[Book], headings: Headings) -> str:
+def _detected_signature(books: Sequence[Book], headings: Headings) -> str:
     """Return a hash of the detected headings, taken from the sheet that matches the most register columns."""
     found: list[tuple[int, list[str]]] = []
     for rows in (sheet.rows for book in books for sheet in book.sheets if sheet.rows):
-        header, down = find_header(rows, headings), single_record_sheets.labels_down(rows, headings)
+        header, down = find_header(rows, headings), single_record_sheets.left_side_labels(rows, headings)
         if len(down) > max(header.score, 1) and not down.isdisjoint(headings.required):
             found.append(
                 (len(down), [word for word in single_record_sheets.first_cells(rows) if headings.label_of(word)])
@@ -73,7 +73,7 @@ def _found_signature(books: Sequence[Book], headings: Headings) -> str:
     return _signature(max(found, key=lambda one: one[0], default=(0, []))[1])
 
 
-def _told_signature(books: Sequence[Book], operations: list[dict[str, Any]]) -> str:
+def _marked_signature(books: Sequence[Book], operations: list[dict[str, Any]]) -> str:
     """Return a hash of the cells that the clerk's operations make headings, or "" if there are none.
 
     These are the cells marked as headings or, failing that, the first column of a transposed range.
@@ -83,14 +83,14 @@ def _told_signature(books: Sequence[Book], operations: list[dict[str, Any]]) -> 
         told = [one for one in layout.operations if not one.undoes]
         ranges = [one.range for one in told if one.kind == OperationKind.HEADING]
         for cells in ranges or [one.range._replace(right=one.range.left) for one in told if one.kind in _TURNS]:
-            rows = layout.within(cells)[:MOST_TURNED]
+            rows = layout.within(cells)[:MAX_TRANSPOSED_ROWS]
             words += [
                 f"{at} {text}" for row in rows for at, text in enumerate(row.cells) if text and cells.mask >> at & 1
             ]
     return _signature(words)
 
 
-def lasting(found: ParsedImport) -> list[dict[str, Any]]:
+def reusable_operations(found: ParsedImport) -> list[dict[str, Any]]:
     """Return the clerk's sheet operations as JSON, in the form in which they apply to another file of
     the same layout.
     """

@@ -7,7 +7,7 @@ from statistics import mean
 from nerima_core.common.tables.sheets import SheetRow
 from nerima_core.exchange.importing.column_mapping import ASIDE, Headings
 from nerima_core.exchange.importing.header_detection import FIRST_ROWS, Header
-from nerima_core.exchange.importing.single_record_sheets import cells_of
+from nerima_core.exchange.importing.single_record_sheets import filled_cells
 from nerima_core.exchange.questions import Question
 
 TOPIC = "shape"
@@ -17,15 +17,15 @@ LIST = Question("", _ASKED.format("一覧（見出しが上）"), is_risky=True,
 LIKELY_LIST = Question("", LIST.message, topic=TOPIC)
 
 
-def doubt(rows: Sequence[SheetRow], header: Header, headings: Headings) -> Question | None:
+def shape_question(rows: Sequence[SheetRow], header: Header, headings: Headings) -> Question | None:
     """Return a question, with a guess, on whether the sheet is a list or a single-record form (単票); None if it is
     clear.
 
     It is unclear when the cell beside each known heading could be that heading's value.
     """
-    top = cells_of(rows[header.start])
+    top = filled_cells(rows[header.start])
     known = [headings.find((text,))[1] != ASIDE for _, text in top]
-    others = [cells for row in rows[: FIRST_ROWS * 2] if len(cells := cells_of(row)) > 1 and cells != top]
+    others = [cells for row in rows[: FIRST_ROWS * 2] if len(cells := filled_cells(row)) > 1 and cells != top]
     if header.score > 2 or len(top) < 2 or not others or any(map(min, known, [*known[1:], True], strict=False)):
         return None
     below = [dict(cells) for cells in others]

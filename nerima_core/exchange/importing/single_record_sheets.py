@@ -10,11 +10,11 @@ from itertools import pairwise
 from nerima_core.common.tables.limits import LAST_ROW
 from nerima_core.common.tables.sheets import SheetRow
 from nerima_core.exchange.cells import Answer, Choice
-from nerima_core.exchange.importing.cell_markings import Area, filled
+from nerima_core.exchange.importing.cell_markings import Area, filled_positions
 from nerima_core.exchange.importing.column_mapping import CHOSEN, EXACT, Headings
-from nerima_core.exchange.importing.header_detection import FIRST_ROWS, is_joined
+from nerima_core.exchange.importing.header_detection import FIRST_ROWS, is_merged_with_above
 from nerima_core.exchange.importing.operations import LAST_COLUMN, OperationKind, Range
-from nerima_core.exchange.importing.table_detection import EXAMPLE, NOTE, department_in, is_prose
+from nerima_core.exchange.importing.table_detection import EXAMPLE, NOTE, department_in, is_free_text
 from nerima_core.exchange.options import LeftOut, Options
 
 _ITEM_NUMBER = re.compile(r"[（(]?[\d０-９①-⑳]{1,2}[)）.．]?")
@@ -24,24 +24,24 @@ _TITLE = 30  # characters
 Cells = list[tuple[int, str]]
 
 
-def cells_of(row: SheetRow) -> Cells:
+def filled_cells(row: SheetRow) -> Cells:
     """Return (column index, text) of the row's non-empty cells, without a leading item number."""
-    cells = [(at, row.cells[at].strip()) for at in filled(row)]
-    is_numbered = len(cells) > 1 and _ITEM_NUMBER.fullmatch(cells[0][1]) and not is_joined(row)
+    cells = [(at, row.cells[at].strip()) for at in filled_positions(row)]
+    is_numbered = len(cells) > 1 and _ITEM_NUMBER.fullmatch(cells[0][1]) and not is_merged_with_above(row)
     return cells[1:] if is_numbered else cells
 
 
 def first_cells(rows: Sequence[SheetRow]) -> list[str]:
     """Return the first text of each of the sheet's top rows, skipping item numbers."""
-    return [cells[0][1] for row in rows[: FIRST_ROWS * 2] if (cells := cells_of(row))]
+    return [cells[0][1] for row in rows[: FIRST_ROWS * 2] if (cells := filled_cells(row))]
 
 
-def labels_down(rows: Sequence[SheetRow], headings: Headings) -> set[str]:
+def left_side_labels(rows: Sequence[SheetRow], headings: Headings) -> set[str]:
     """Return the register headings found down the left side of the sheet.
 
     A heading counts if it begins a row or follows a group's name, or if the values in a top row identify it.
     """
-    texts = [[text for _, text in cells_of(row)] for row in rows[: FIRST_ROWS * 2]]
+    texts = [[text for _, text in filled_cells(row)] for row in rows[: FIRST_ROWS * 2]]
     labels = {next(filter(None, map(headings.label_of, cells[: 1 + (len(cells) > 2)])), "") for cells in texts}
     told = {headings.label_by_values(pair) for cells in texts[:5] for pair in pairwise(cells)}
     # An organization chart's levels (部, 課, 室) are also values of the column 段階, so they do not count.
@@ -53,7 +53,7 @@ def is_form(rows: Sequence[SheetRow], headings: Headings) -> bool:
     """Return whether the rows are a single-record form (単票), rather than a table with one entry in each column."""
     is_several = []
     for row in rows[: FIRST_ROWS * 2]:
-        if (cells := cells_of(row)) and (label := headings.label_of(cells[0][1])):
+        if (cells := filled_cells(row)) and (label := headings.label_of(cells[0][1])):
             is_own = label in headings.required and not headings.columns[label].widget.is_said_once
             if is_own and len(cells) < 3 and not row.covered:
                 return True
@@ -61,12 +61,12 @@ def is_form(rows: Sequence[SheetRow], headings: Headings) -> bool:
     return bool(is_several) and (not is_several[0] or sum(is_several) * 3 < len(is_several) * 2)
 
 
-def bands(rows: Sequence[SheetRow], headings: Headings) -> list[Range]:
+def transposed_ranges(rows: Sequence[SheetRow], headings: Headings) -> list[Range]:
     """Split the sheet into row ranges, one for each form (単票) or table to transpose.
 
     A new range begins wherever one of the first headings is repeated.
     """
-    firsts = [(row.number, cells[0][1], len(cells)) for row in rows if (cells := cells_of(row))]
+    firsts = [(row.number, cells[0][1], len(cells)) for row in rows if (cells := filled_cells(row))]
     starts: list[int] = []
     for _, text, count in firsts[:FIRST_ROWS]:
         is_label = bool(headings.label_of(text))
@@ -80,12 +80,17 @@ def bands(rows: Sequence[SheetRow], headings: Headings) -> list[Range]:
 def propose_margins(area: Area, headings: Headings, options: Options) -> None:
     """Propose excluding the hidden rows, item numbers and titles that transposing would turn into columns."""
     for row in area.rows:
-        cells, first = cells_of(row), next(iter(filled(row)), 0)
+        cells, first = filled_cells(row), next(iter(filled_positions(row)), 0)
         if row.is_hidden and LeftOut.HIDDEN not in options.taken:
             area.layout.propose(OperationKind.LEAVE, Range(row.number, 0, row.number), LeftOut.HIDDEN)
         elif cells and cells[0][0] != first and not _ITEM_NUMBER.fullmatch(cells[0][1]):
             area.layout.propose(OperationKind.LEAVE, Range(row.number, first, row.number, first), LeftOut.SERIAL)
-        elif not area.is_form and len(cells) == 1 and not is_joined(row) and not headings.label_of(cells[0][1]):
+        elif (
+            not area.is_form
+            and len(cells) == 1
+            and not is_merged_with_above(row)
+            and not headings.label_of(cells[0][1])
+        ):
             is_outside = (
                 cells[0][0] == 0 or row is area.rows[0] or _UNIT.fullmatch(cells[0][1]) or NOTE.match(cells[0][1])
             )
@@ -115,8 +120,8 @@ class FormProposer:
         last = 0
         for row in self.area.rows:
             left = self.layout.mask(OperationKind.LEAVE, row.number)
-            if cells := [cell for cell in cells_of(row) if not left >> cell[0] & 1]:
-                if row.number > last + 1 and not is_joined(row) and (len(cells) == 1 or self.is_across):
+            if cells := [cell for cell in filled_cells(row) if not left >> cell[0] & 1]:
+                if row.number > last + 1 and not is_merged_with_above(row) and (len(cells) == 1 or self.is_across):
                     self.position, self.is_across = LAST_COLUMN, False
                 self._row(row, cells)
             last = max([row.number, *(cell.merge.bottom for cell in row.covered.values())])
@@ -129,7 +134,7 @@ class FormProposer:
         is_lone = len(cells) == 1 and not self.headings.label_of(first)
         fills_row = row.width == self.width and len(cells) == 1
         is_value = at > self.position or (is_lone and self.is_across and fills_row and not NOTE.match(first))
-        if is_lone and is_value and not is_joined(row) and NOTE.match(first):
+        if is_lone and is_value and not is_merged_with_above(row) and NOTE.match(first):
             return  # the note may be part of the item or about the form, so it stays unresolved
         if is_lone and not is_value and not self.layout.mask(OperationKind.HEADING, row.number):
             self.position, self.is_across = LAST_COLUMN, False
@@ -172,8 +177,10 @@ class FormProposer:
         if is_last or not self.label:
             return False
         column = self.headings.columns[self.label]
-        takes_more = is_prose(column) or isinstance(column.widget, Answer | Choice) or _PART_OF_A_VALUE.fullmatch(text)
-        return not takes_more if has_value else label == self.label and not is_prose(column)
+        takes_more = (
+            is_free_text(column) or isinstance(column.widget, Answer | Choice) or _PART_OF_A_VALUE.fullmatch(text)
+        )
+        return not takes_more if has_value else label == self.label and not is_free_text(column)
 
     def _heading(self, row: SheetRow, at: int, text: str) -> None:
         self.layout.propose(OperationKind.HEADING, Range(row.number, at, row.number, at))

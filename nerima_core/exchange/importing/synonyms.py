@@ -40,7 +40,7 @@ _WORDS = [
 
 
 @lru_cache(maxsize=4096)
-def gist(key: str) -> str:
+def normalize_synonyms(key: str) -> str:
     """Replace the synonyms in a normalized heading with standard words, so that 「受注者名」 and 「委託先」 match."""
     for pattern, usual in _WORDS:
         key = pattern.sub(usual, key)

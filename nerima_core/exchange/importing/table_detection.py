@@ -10,22 +10,22 @@ from collections import Counter
 from collections.abc import Sequence
 from itertools import pairwise
 
-from nerima_core.common.plausibility.outliers import is_page_mark, is_total, running_key
+from nerima_core.common.plausibility.outliers import is_page_mark, is_total, running_header_key
 from nerima_core.common.tables.sheets import SheetRow
 from nerima_core.common.text import name_key
 from nerima_core.exchange.cells import Day, Lines, PartialDay
 from nerima_core.exchange.columns import Column
 from nerima_core.exchange.departments import DepartmentName
-from nerima_core.exchange.importing.cell_markings import Area, filled, summary
+from nerima_core.exchange.importing.cell_markings import Area, filled_positions, summary
 from nerima_core.exchange.importing.column_mapping import SERIAL, Headings
 from nerima_core.exchange.importing.header_detection import (
-    DEEPEST,
+    MAX_HEADER_ROWS,
     Header,
-    distinct,
+    distinct_columns,
     find_header,
-    is_joined,
-    parts_of,
-    sources_of,
+    heading_parts,
+    is_merged_with_above,
+    source_columns,
 )
 from nerima_core.exchange.importing.operations import OperationKind
 from nerima_core.exchange.options import LeftOut, Options
@@ -58,7 +58,7 @@ def department_in(title: str, *, is_between: bool = False) -> str:
     return found[1] if found else ""
 
 
-def is_prose(column: Column | None) -> bool:
+def is_free_text(column: Column | None) -> bool:
     """Return whether the column takes free text or a list, so that a further line extends its value.
 
     An unmapped column (None) counts as free text.
@@ -79,8 +79,8 @@ class Table:
     """
 
     def __init__(self, header: Sequence[SheetRow], headings: Headings, *, is_turned: bool) -> None:
-        self.sources = sources_of(parts_of(header), header[-1].covered, is_turned=is_turned)
-        headings.match(distinct(self.sources))
+        self.sources = source_columns(heading_parts(header), header[-1].covered, is_turned=is_turned)
+        headings.match(distinct_columns(self.sources))
         self.words = {cell for row in header for cell in row.cells if cell.strip()}
         self.columns = {at: headings.columns[one.target] for at, one in self.sources.items() if one.target}
         self.labels = {column.label for column in self.columns.values()}
@@ -108,8 +108,8 @@ class Table:
     def is_group(self, row: SheetRow, below: SheetRow | None) -> bool:
         """Return whether the row contains only a value shared by the entries below it, such as their department."""
         positions = {at for group in self.groups.values() for at in group}
-        cells = filled(row)
-        is_alone = below is not None and positions.issuperset(cells) and not is_joined(row)
+        cells = filled_positions(row)
+        is_alone = below is not None and positions.issuperset(cells) and not is_merged_with_above(row)
         return is_alone and below is not None and all(not below.shown(at) for at in cells) and self._has_own(below)
 
     def _has_own(self, row: SheetRow) -> bool:
@@ -127,31 +127,35 @@ class Table:
         if not self.own or any(at in self.columns or not _repeats(row, above, at) for at in numbers):
             return False
         cells = [
-            at for at in filled(row) if self._adds(row, above, at) or not (is_numbered and _repeats(row, above, at))
+            at
+            for at in filled_positions(row)
+            if self._extends_cell(row, above, at) or not (is_numbered and _repeats(row, above, at))
         ]
         written = [at for at in self.own if at in cells and not _is_second_line(row, above, at)]
-        is_rest = all(self._adds(row, above, at) for at in cells)
+        is_rest = all(self._extends_cell(row, above, at) for at in cells)
         if len(written) == len(self.own):
-            return is_numbered and is_rest and self.lacks_facts(row, above)
+            return is_numbered and is_rest and self.lacks_date(row, above)
         if above and is_rest and (is_numbered or not written):
             return True
         is_lacking = is_numbered or is_rest
         return None if (not self._has_own(row) if is_lacking else not any(map(row.shown, self.own))) else False
 
-    def _adds(self, row: SheetRow, above: SheetRow | None, at: int) -> bool:
+    def _extends_cell(self, row: SheetRow, above: SheetRow | None, at: int) -> bool:
         """Return whether the cell at index `at` can be appended to the value above it.
 
         A second line of a department's name is accepted here, and is checked when the whole name is looked up.
         """
         column = self.columns.get(at)
-        is_text = is_prose(column) or (column is not None and column.widget.takes_parts)
+        is_text = is_free_text(column) or (column is not None and column.widget.takes_parts)
         return is_text or _is_second_line(row, above, at) or bool(_BOX.match(row.cells[at]))
 
-    def lacks_facts(self, row: SheetRow, above: SheetRow | None) -> bool:
+    def lacks_date(self, row: SheetRow, above: SheetRow | None) -> bool:
         """Return whether `row` has only continuation text and no date, although the entry `above` has a date."""
         has_date = above is not None and any(above.at(at) for at in self.dates)
         return (
-            has_date and not any(map(row.shown, self.dates)) and all(self._adds(row, above, at) for at in filled(row))
+            has_date
+            and not any(map(row.shown, self.dates))
+            and all(self._extends_cell(row, above, at) for at in filled_positions(row))
         )
 
 
@@ -174,7 +178,7 @@ class TableProposer:
         self.labels: set[str] = set()
         self.page_tops: set[int] = set()  # the first rows under headers, which may repeat a department
         self.page_ends: set[int] = set()  # the last rows above repeated headers
-        self.titles: set[str] = set()  # the texts above the first header, normalized by `running_key`
+        self.titles: set[str] = set()  # the texts above the first header, normalized by `running_header_key`
         self.continued: list[SheetRow] = []
         self.above: SheetRow | None = None  # the first row of the entry that the next row may continue
         self.last, self.gone = 0, LeftOut.TITLE  # the previous row's number, and why its entry is excluded, if it is
@@ -203,9 +207,9 @@ class TableProposer:
                 self._judge(self.table, rows[at], rows[at + 1] if at + 1 < len(rows) else None, is_foot=at >= foot)
             at += 1
         self._propose_carries()
-        self._doubt_continued()
+        self._question_continuations()
 
-    def _doubt_continued(self) -> None:
+    def _question_continuations(self) -> None:
         """Add a question for each continuation row that may really be a stray note or a page footer.
 
         Real continuation rows are several and differ. A stray note occurs once, and a footer repeats the same text.
@@ -215,7 +219,7 @@ class TableProposer:
         for row in self.continued:
             key = keys[row.number]
             is_footer = row.number in self.page_ends and (_PAGE_HEAD.search(key) or 1 < at_ends[key] == everywhere[key])
-            is_same = len(everywhere) == len(filled(row)) == 1 and not (
+            is_same = len(everywhere) == len(filled_positions(row)) == 1 and not (
                 SECOND_LINE.match(summary(row)) or _BOX.match(key)
             )
             if is_footer or ((is_same or len(keys) == 1) and not row.covered):
@@ -224,12 +228,12 @@ class TableProposer:
 
     def _is_heading(self, row: SheetRow) -> bool:
         mask = self.area.mask(OperationKind.HEADING, row.number)
-        return bool(mask) and any(mask >> at & 1 for at in filled(row))
+        return bool(mask) and any(mask >> at & 1 for at in filled_positions(row))
 
     def _say(self, kind: OperationKind, first: SheetRow, last: SheetRow, why: LeftOut = LeftOut.TITLE) -> bool:
         """Propose an operation on the rows from `first` to `last`, and return whether it is in effect."""
         self.area.layout.propose(kind, self.area.range_of(first.number, last.number), why)
-        return bool(self.area.mask(kind, first.number) >> filled(first)[0] & 1)
+        return bool(self.area.mask(kind, first.number) >> filled_positions(first)[0] & 1)
 
     def _propose_header(self, rows: Sequence[SheetRow]) -> None:
         told = None if self.area.is_turned else self.options.header_row
@@ -247,21 +251,21 @@ class TableProposer:
 
         A header that is repeated, as on each printed page, is marked as a header too.
         """
-        if self.table and not self._is_heading(rows[at]) and (again := self._again(self.table, rows, at)):
+        if self.table and not self._is_heading(rows[at]) and (again := self._repeated_header(self.table, rows, at)):
             self._say(OperationKind.HEADING, rows[at], rows[at + again.end - 1])
         end = at
         while end < len(rows) and self._is_heading(rows[end]):
             end += 1
         return end if end > at else 0
 
-    def _again(self, table: Table, rows: Sequence[SheetRow], at: int) -> Header | None:
+    def _repeated_header(self, table: Table, rows: Sequence[SheetRow], at: int) -> Header | None:
         cells = rows[at].cells
         known = sum(cell in table.words for cell in cells)
         if known < 2 and (len(table.entries) == 1 or rows[at].number > self.last + 1):
             known = sum(bool(self.headings.label_of(cell)) for cell in cells if cell)
-        if known < 2 or known * 4 < len(filled(rows[at])) * 3:
+        if known < 2 or known * 4 < len(filled_positions(rows[at])) * 3:
             return None
-        again = find_header(rows[at : at + DEEPEST], self.headings, rows[at].number)
+        again = find_header(rows[at : at + MAX_HEADER_ROWS], self.headings, rows[at].number)
         return again if again.score >= 2 else None
 
     def _begin(self, header: Sequence[SheetRow], below: Sequence[SheetRow]) -> None:
@@ -281,8 +285,10 @@ class TableProposer:
         self.labels |= table.labels
 
     def _before_header(self, row: SheetRow, has_table: bool) -> None:
-        if has_table and len(filled(row)) < 3 and self._say(OperationKind.LEAVE, row, row):
-            self.titles |= {running_key(cell) for cell in row.cells if len(cell) > 3 and cell[-1] not in "部局課室所"}
+        if has_table and len(filled_positions(row)) < 3 and self._say(OperationKind.LEAVE, row, row):
+            self.titles |= {
+                running_header_key(cell) for cell in row.cells if len(cell) > 3 and cell[-1] not in "部局課室所"
+            }
             for name in filter(None, map(department_in, row.cells)):
                 self.area.bands[row.number] = name
 
@@ -292,15 +298,20 @@ class TableProposer:
         The footer is the one-cell rows at the end of the table that follow an empty row.
         """
         foot = at = len(rows)
-        while len(table.required) > 1 and at > 1 and len(filled(rows[at - 1])) == 1 and not is_joined(rows[at - 1]):
+        while (
+            len(table.required) > 1
+            and at > 1
+            and len(filled_positions(rows[at - 1])) == 1
+            and not is_merged_with_above(rows[at - 1])
+        ):
             at -= 1
             if rows[at].number > rows[at - 1].number + 1:
                 foot = at
         return foot
 
     def _judge(self, table: Table, row: SheetRow, below: SheetRow | None, *, is_foot: bool) -> None:
-        above = self.above if row.number == self.last + 1 or is_joined(row) else None
-        self.last, cells = row.number, filled(row)
+        above = self.above if row.number == self.last + 1 or is_merged_with_above(row) else None
+        self.last, cells = row.number, filled_positions(row)
         if table.groups and len(cells) <= len(table.groups) + 1 and table.is_group(row, below):
             table.entries.append(row)
             self.above = None
@@ -320,11 +331,11 @@ class TableProposer:
         elif goes_on and self._say(OperationKind.CONTINUE, row, row):
             self.continued.append(row)
         else:
-            if goes_on is None or (goes_on and not is_joined(row)):
+            if goes_on is None or (goes_on and not is_merged_with_above(row)):
                 self.area.strays.add(row.number)
             else:
                 table.entries.append(row)
-            if not goes_on and goes_on is not None and table.lacks_facts(row, above):
+            if not goes_on and goes_on is not None and table.lacks_date(row, above):
                 self.area.guesses[row.number] = (
                     f"日付のない「{summary(row)[:40]}」を1件としました。正しいか確認してください。"
                 )
@@ -349,14 +360,14 @@ class TableProposer:
             return LeftOut.TOTAL
         if leading[0] == "単位" or self._is_page_margin(table, row, cells):
             return LeftOut.TITLE
-        return _why_not_alone(table, row, cells[0], goes_on=goes_on) if len(cells) == 1 else None
+        return _lone_cell_exclusion_reason(table, row, cells[0], goes_on=goes_on) if len(cells) == 1 else None
 
     def _is_page_margin(self, table: Table, row: SheetRow, cells: list[int]) -> bool:
         """Return whether the row contains only a page number, the repeated title or repeated column headings."""
         return len(cells) < 4 and all(
             (is_page_mark(text := row.cells[at].strip()) and not (at in table.dates and text[0].isdigit()))
             or (at in table.sources and text == table.sources[at].heading)
-            or (bool(self.titles) and running_key(text) in self.titles)
+            or (bool(self.titles) and running_header_key(text) in self.titles)
             for at in cells
         )
 
@@ -382,7 +393,7 @@ class TableProposer:
             label
             for label in gaps
             if not any(
-                one == other != "" and not is_joined(row) and row.number not in self.page_tops
+                one == other != "" and not is_merged_with_above(row) and row.number not in self.page_tops
                 for (one, other), row in zip(pairwise(texts[label]), rows[1:], strict=True)
             )
         }
@@ -399,13 +410,13 @@ class TableProposer:
                     self.area.guesses[number] = f"空欄の「{label}」を上の行と同じとしました。正しいか確認してください。"
 
 
-def _why_not_alone(table: Table, row: SheetRow, at: int, *, goes_on: bool) -> LeftOut | None:
+def _lone_cell_exclusion_reason(table: Table, row: SheetRow, at: int, *, goes_on: bool) -> LeftOut | None:
     source, text = table.sources.get(at), row.cells[at]
     is_serial = source is not None and source.verdict == SERIAL
     is_figure = bool(_NUMBER.fullmatch(name_key(text)))
     if is_figure and (is_serial or at in table.keys or not (at in table.required or (goes_on and at in table.columns))):
         return LeftOut.BLANK
-    if is_joined(row) or not table.columns:
+    if is_merged_with_above(row) or not table.columns:
         return None
     spans = any(table.sources.get(one) is not source for one, cell in row.covered.items() if cell.merge.left == at)
     is_band = _BULLET.match(text) and not (goes_on and at in table.columns)

@@ -6,12 +6,12 @@ from typing import Any
 from nerima_core.exchange.drafts import Draft
 from nerima_core.exchange.importing import report, sheet_type
 from nerima_core.exchange.importing.cell_markings import Layout
-from nerima_core.exchange.importing.cell_outcomes import CellOutcome, Fates, Spot
+from nerima_core.exchange.importing.cell_outcomes import CellAddress, CellOutcome, CellOutcomes
 from nerima_core.exchange.importing.entries import OpenCells
 from nerima_core.exchange.importing.operations import Operation, OperationKind, Range
 from nerima_core.exchange.importing.workbook_reader import OUTSIDE, ParsedImport
 from nerima_core.exchange.options import LeftOut, Options
-from nerima_core.exchange.questions import Question, wording
+from nerima_core.exchange.questions import Question, message_pattern
 from nerima_core.exchange.rows import RowLocation
 
 LISTED = 30  # the most questions on the page; more appear as these are answered
@@ -34,17 +34,17 @@ _DONE = {
 }
 
 
-def of_draft(draft: Draft) -> list[Question]:
+def draft_questions(draft: Draft) -> list[Question]:
     """Return the open questions of an imported row, including one for each cell with an error."""
     asked = {(question.column, question.message) for question in draft.questions}
     faults = [fault for fault in draft.faults if fault.column and (fault.column, fault.message) not in asked]
     unknown = {one.column: one.value for one in draft.unknown}
-    topics = (wording(one.message) + unknown.get(one.column, "" if one.value else "\n") for one in faults)
+    topics = (message_pattern(one.message) + unknown.get(one.column, "" if one.value else "\n") for one in faults)
     return [*draft.questions, *(Question(one.column, one.message, True, next(topics)) for one in faults)]
 
 
 def as_json(
-    found: ParsedImport, drafts: Sequence[Draft], fates: Fates, options: Options, missing: Sequence[str] = ()
+    found: ParsedImport, drafts: Sequence[Draft], fates: CellOutcomes, options: Options, missing: Sequence[str] = ()
 ) -> dict[str, Any]:
     """Return the review page's JSON: the grouped questions, each sheet's cell counts, and the automatic operations."""
     groups = _Groups(found, fates)
@@ -84,7 +84,7 @@ class _Groups:
     `listed` maps a question's key to the dict that the page shows. Its `answers` map a name to [label, operations].
     """
 
-    def __init__(self, found: ParsedImport, fates: Fates) -> None:
+    def __init__(self, found: ParsedImport, fates: CellOutcomes) -> None:
         self.found, self.fates = found, fates
         self.sheets = {layout.name: index for index, layout in enumerate(found.layouts)}
         self.open = {(one.place, one.question.key): one for one in found.open}
@@ -92,7 +92,7 @@ class _Groups:
         self.listed: dict[str, dict[str, Any]] = {}
 
     def _group(
-        self, question: Question, place: RowLocation, spot: Spot | None, row: int = 0, **more: Any
+        self, question: Question, place: RowLocation, spot: CellAddress | None, row: int = 0, **more: Any
     ) -> dict[str, Any] | None:
         key = question.key
         self.keys.add("columns" if "heading" in more else key)
@@ -120,7 +120,7 @@ class _Groups:
         of_the_row = [
             Question("", one.message, True) for one in draft.faults if not one.column and one.message not in asked
         ]
-        for question in (*of_draft(draft), *of_the_row):
+        for question in (*draft_questions(draft), *of_the_row):
             spot = self.fates.spots.get(record.place, {}).get(question.column)
             cells = self.open.get((record.place, question.key))
             row = cells.range.top if cells and cells.range and cells.range.has_whole_rows else 0
@@ -131,7 +131,7 @@ class _Groups:
             if question.choices:
                 group |= {"value": question.value, "choices": list(question.choices)}
             elif cells or question.may_leave or (not question.column and any(record.extent) and question in of_the_row):
-                _offer(group, cells or whole)
+                _add_answers(group, cells or whole)
             elif question not in draft.questions or (question.is_risky and draft.unknown):
                 self._offer_value(group, draft, question.column)
             if question in draft.questions and not question.choices:
@@ -144,7 +144,7 @@ class _Groups:
         """
         unknown = next((one for one in draft.unknown if one.column == label), None)
         if unknown and group["count"] == 1:
-            near = report.nearest(unknown.value, unknown.choices)
+            near = report.closest_choices(unknown.value, unknown.choices)
             group |= {"value": unknown.value, "choices": [*dict.fromkeys([*near, *unknown.choices])][:MOST_CHOICES]}
         elif label and not unknown and not draft.record.cells.get(label):
             group["is_empty"] = True
@@ -183,14 +183,14 @@ class _Groups:
             group |= {"count": count, "column": "", "message": words, "is_sensitive": report.SENSITIVE in words}
 
     def add_cells(self, cells: OpenCells) -> None:
-        spot = cells.range and Spot(self.sheets[cells.place.sheet], cells.range.top, cells.range.left)
+        spot = cells.range and CellAddress(self.sheets[cells.place.sheet], cells.range.top, cells.range.left)
         if group := self._group(cells.question, cells.place, spot):
-            _offer(group, cells)
+            _add_answers(group, cells)
             if not group["answers"]:
                 group["answers"][ACCEPT] = [OperationKind.LEAVE.label, []]
 
 
-def _offer(group: dict[str, Any], cells: OpenCells) -> None:
+def _add_answers(group: dict[str, Any], cells: OpenCells) -> None:
     """Add the operations that would resolve `cells` to the answers of the question `group`.
 
     Alike rows share one operation if they can be matched by likeness. Otherwise each range gets its own, up to

@@ -6,13 +6,13 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 
 from nerima_core.common.tables import limits
-from nerima_core.common.tables.cp932 import odd_characters
+from nerima_core.common.tables.cp932 import private_use_warnings
 from nerima_core.common.tables.sheets import Book, NonCellContent, NonCellKind
 from nerima_core.exchange.columns import Column
 from nerima_core.exchange.departments import DepartmentName
 from nerima_core.exchange.importing import sheet_type, single_record_sheets
-from nerima_core.exchange.importing.cell_cleanup import Tidier
-from nerima_core.exchange.importing.cell_markings import Layout, filled, summary
+from nerima_core.exchange.importing.cell_cleanup import CellCleaner
+from nerima_core.exchange.importing.cell_markings import Layout, filled_positions, summary
 from nerima_core.exchange.importing.column_mapping import ALIKE, ASIDE, CHOSEN, GUESSED, SYNONYM, Headings
 from nerima_core.exchange.importing.entries import Block, EntryReader, OpenCells
 from nerima_core.exchange.importing.header_detection import find_header
@@ -84,7 +84,7 @@ def layouts_of(books: Sequence[Book], options: Options) -> Iterator[Layout]:
             yield Layout(name, book, sheet, operations)
 
 
-def understand(books: Sequence[Book], columns: Sequence[Column], options: Options) -> ParsedImport:
+def parse_workbooks(books: Sequence[Book], columns: Sequence[Column], options: Options) -> ParsedImport:
     """Parse the workbooks into entries for the register's `columns`. Raises TableError if a size limit is exceeded."""
     headings = Headings(columns, options.columns)
     encodings = [book.encoding for book in books]
@@ -100,14 +100,14 @@ def understand(books: Sequence[Book], columns: Sequence[Column], options: Option
     found.loose, found.open = found.loose + reader.loose, reader.open
     for layout in found.layouts:
         blocks = [block for block in reader.blocks if block.layout is layout]
-        _asides(found, layout, blocks, headings)
+        _handle_non_cell_content(found, layout, blocks, headings)
         if layout.doubt and not layout.why:
             found.loose.insert(0, OpenCells(layout.doubt, RowLocation(layout.name, 0)))
             for record in (record for block in blocks for record in block.records if layout.doubt.is_risky):
                 record.questions.insert(0, layout.doubt)
     for block in reader.blocks:
         _add_surroundings(block, headings, options, has_sheets=len(found.layouts) > 1)
-        _take(block, headings, found)
+        _add_block(block, headings, found)
     found.loose = [one for one in found.loose if not options.accepts(one.question)]
     return found
 
@@ -126,17 +126,17 @@ class _Proposer:
         """Propose the operations for reading the sheet, and return the register headings found in it."""
         rows, headings = layout.rows, self.headings
         start, _, across = header = find_header(rows, headings, self.options.header_row)
-        is_table = across > 1 and across >= len(filled(rows[start]))  # a row of nothing but headings
+        is_table = across > 1 and across >= len(filled_positions(rows[start]))  # a row of nothing but headings
         is_table = is_table and not headings.required.isdisjoint(map(headings.label_of, rows[start].cells))
-        down = set() if is_table or self.options.header_row else single_record_sheets.labels_down(rows, headings)
+        down = set() if is_table or self.options.header_row else single_record_sheets.left_side_labels(rows, headings)
         goes_on = bool(down and self.form) and across < 2 and down.isdisjoint(self.form)
         is_turned = goes_on or (len(down) > max(across, 1) and not down.isdisjoint(headings.required))
         is_told = self.options.header_row or any(one.kind in _OF_SHAPE for one in layout.operations)
         if not (is_turned or is_told or (self.table and len(self.table.labels) > 1)):
-            layout.doubt = sheet_type.doubt(rows, header, headings)
+            layout.doubt = sheet_type.shape_question(rows, header, headings)
         is_form = layout.doubt is sheet_type.FORM or layout.is_form
         is_turned = is_turned if is_form is None else is_form
-        layout.divide(single_record_sheets.bands(rows, headings) if is_turned else [])
+        layout.divide(single_record_sheets.transposed_ranges(rows, headings) if is_turned else [])
         for at in () if LeftOut.HIDDEN in self.options.taken else sorted(layout.sheet.hidden_columns):
             if at < limits.MAX_COLUMNS and any(row.at(at) for row in rows):
                 layout.propose(OperationKind.LEAVE, Range(left=at, right=at), LeftOut.HIDDEN)
@@ -169,32 +169,32 @@ def _choose_sheets(found: ParsedImport, proposer: _Proposer, options: Options) -
     """
     labels = {}
     for layout in found.layouts:
-        layout.why = _why_not(layout, options)
+        layout.why = _exclusion_reason(layout, options)
         if layout.why is None:
             labels[layout] = proposer.propose(layout)
     best = max(labels.values(), key=len, default=set())
     required = best & proposer.headings.required
     for layout, own in labels.items():
         is_alike = len(own) * 2 > len(best) or (len(own) > 1 and own >= required)
-        if best and not is_alike and not _is_wanted(layout):
+        if best and not is_alike and not _has_own_operations(layout):
             layout.why = LeftOut.OTHER
-            _doubt_sheet(found, layout)
+            _question_excluded_sheet(found, layout)
             continue
         found.sheets.append(layout.name)
         if layout.name in options.skipped:
             layout.why = LeftOut.OTHER
 
 
-def _is_wanted(layout: Layout) -> bool:
+def _has_own_operations(layout: Layout) -> bool:
     """Return whether the clerk has applied an operation to this particular sheet."""
     return any(one.sheet == layout.name for one in layout.operations)
 
 
-def _why_not(layout: Layout, options: Options) -> LeftOut | None:
+def _exclusion_reason(layout: Layout, options: Options) -> LeftOut | None:
     own = [one for one in layout.operations if one.sheet == layout.name != ""]
     if own and own[-1] == Operation(OperationKind.LEAVE, sheet=layout.name):
         return LeftOut.CHOSEN
-    if _is_wanted(layout):
+    if _has_own_operations(layout):
         return None
     if layout.sheet.is_hidden and LeftOut.HIDDEN not in options.taken:
         return LeftOut.HIDDEN
@@ -203,17 +203,17 @@ def _why_not(layout: Layout, options: Options) -> LeftOut | None:
     )
 
 
-def _doubt_sheet(found: ParsedImport, layout: Layout) -> None:
+def _question_excluded_sheet(found: ParsedImport, layout: Layout) -> None:
     """Add a question about an excluded sheet if it has rows of several cells.
 
     It may be the register under other headings, or the rest of a single-record form (単票).
     """
-    if sum(len(filled(row)) > 1 for row in layout.rows[:30]) > (layout.book.encoding != "docx"):
+    if sum(len(filled_positions(row)) > 1 for row in layout.rows[:30]) > (layout.book.encoding != "docx"):
         words = f"「{layout.name}」（{summary(layout.rows[0])[:30]}…）には台帳の見出しがないため、読み取っていません。"
         found.loose.append(OpenCells(Question("", words, topic="sheet"), RowLocation(layout.name, 0)))
 
 
-def _asides(found: ParsedImport, layout: Layout, blocks: list[Block], headings: Headings) -> None:
+def _handle_non_cell_content(found: ParsedImport, layout: Layout, blocks: list[Block], headings: Headings) -> None:
     """Record the sheet's content outside its cell values, such as text boxes and images, as omissions or questions.
 
     If the sheet has only one entry, its paragraphs become an extra column that can be mapped to a field.
@@ -302,7 +302,7 @@ def _add_surroundings(block: Block, headings: Headings, options: Options, *, has
                 record.cells[heading] = text
 
 
-def _take(block: Block, headings: Headings, found: ParsedImport) -> None:
+def _add_block(block: Block, headings: Headings, found: ParsedImport) -> None:
     if block.header not in found.headers:
         found.headers.append(block.header)
     found.refusals += headings.twice(block.sources)
@@ -312,8 +312,8 @@ def _take(block: Block, headings: Headings, found: ParsedImport) -> None:
         _note_source(source, block.records, found)
     names = [source.heading for source in block.sources if source.target]
     cells = ((record.place, [record.cells.get(name, "") for name in names]) for record in block.records)
-    found.warnings += odd_characters(names, cells)
-    tidier = Tidier(block.sources, headings)
+    found.warnings += private_use_warnings(names, cells)
+    tidier = CellCleaner(block.sources, headings)
     for record in block.records:
         before = sum(map(len, record.cells.values()))
         tidier.tidy(record)

@@ -14,7 +14,7 @@ from nerima_core.files.gate.findings import (
     UNREAD_WORKBOOK,
     Concealed,
     Result,
-    picture_pages,
+    pages_to_rasterize,
 )
 from nerima_core.files.gate.pdf_copies import make_copy
 from nerima_core.files.gate.pdf_fonts import untrimmable_pages
@@ -60,7 +60,7 @@ def _examine_pdf(name: str, content: bytes, folder: Path) -> Result:
         return Result([])
     try:
         if UNEXAMINED not in findings:
-            findings += untrimmable_pages(shown.content, picture_pages(findings))
+            findings += untrimmable_pages(shown.content, pages_to_rasterize(findings))
         return Result(findings, make_copy(name, content, shown.content, findings, folder))
     except FileRefused as refusal:
         return Result(findings, copy_refusal=str(refusal))

@@ -90,7 +90,7 @@ def _findings_that_left(sent: SentUpload) -> list[str]:
         inspection = inspect_file(sent.stored, seconds=WORKER_SECONDS)
     except Discarded, ContentChanged:
         return [_GONE]
-    return sent.findings_that_left(inspection)
+    return sent.exposed_findings(inspection)
 
 
 def reviews() -> QuerySet[ExposureReview]:

@@ -55,7 +55,7 @@ def on_page(kind: Concealment, what: str, number: int) -> Concealed:
     return Concealed(kind, what, f"{number}ページ", number)
 
 
-def picture_pages(findings: Iterable[Concealed]) -> list[int]:
+def pages_to_rasterize(findings: Iterable[Concealed]) -> list[int]:
     """Return the numbers of the pages that the findings require to be replaced by images in the PDF's safe copy."""
     kinds = (Concealment.COVERED, Concealment.UNEVEN_BAR, Concealment.IN_PAGE)
     return sorted({finding.page for finding in findings if finding.page and finding.kind in kinds})

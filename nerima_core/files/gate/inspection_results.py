@@ -131,7 +131,7 @@ def _renew(inspection: FileInspection, stored: StoredFile, result: Result) -> No
         inspection.interim = Interim.COPY
     elif may_stay_online and Clearance.AS_IS in inspection.possible_clearances and _is_online(stored):
         inspection.interim = Interim.ONLINE
-    exposures = [sent.exposure(sent.findings_that_left(inspection)) for sent in sendings]
+    exposures = [sent.exposure(sent.exposed_findings(inspection)) for sent in sendings]
     add_to_review([exposure for exposure in exposures if news.intersection(exposure.findings)])
 
 

@@ -7,7 +7,7 @@ from django.utils import timezone
 
 from nerima_core.files import purposes
 from nerima_core.files.gate.inspection_results import copy_name
-from nerima_core.files.gate.queries import flagged, needs_inspection
+from nerima_core.files.gate.queries import flagged_files, needs_inspection
 from nerima_core.files.gate.sent_uploads import SentUpload
 from nerima_core.files.gate.services import inspect_file
 from nerima_core.files.models import StoredFile
@@ -72,5 +72,5 @@ def _went_out_concealing(uploads: list[SentUpload]) -> bool:
     A packet that was made before the check existed still contains what its uploads hide.
     """
     by_key = {sent.stored.pk: sent for sent in uploads}
-    doubtful = [file for file in flagged(sent.stored for sent in uploads) if not file.inspection.is_passed]
-    return any(by_key[file.stored.pk].findings_that_left(file.inspection) for file in doubtful)
+    doubtful = [file for file in flagged_files(sent.stored for sent in uploads) if not file.inspection.is_passed]
+    return any(by_key[file.stored.pk].exposed_findings(file.inspection) for file in doubtful)

@@ -7,12 +7,12 @@ from pathlib import Path
 import pikepdf
 from PIL import Image
 
-from nerima_core.files.gate.findings import Concealed, Concealment, picture_pages
+from nerima_core.files.gate.findings import Concealed, Concealment, pages_to_rasterize
 from nerima_core.files.gate.pdf_attachments import drop_embedded_files
 from nerima_core.files.gate.pdf_fonts import trim_fonts
 from nerima_core.files.redaction.canvas import drop_font_bitmaps
 from nerima_core.files.redaction.covering import Sheet
-from nerima_core.files.redaction.flattening import flatten, refuse_marked, refuse_see_through
+from nerima_core.files.redaction.flattening import flatten, reject_see_through, reject_unapplied_redactions
 from nerima_core.files.redaction.interpreter import Painting
 from nerima_core.printing.uploads.pages import to_bytes
 
@@ -23,8 +23,8 @@ def make_copy(name: str, content: bytes, shown: bytes, findings: Sequence[Concea
     `content` is the upload and `shown` its pages as a reader sees them. Raises FileRefused if an image would leak too.
     """
     with pikepdf.open(BytesIO(content)) as original:
-        refuse_marked(name, original)
-    refuse_see_through(name, _pages_with(Concealment.UNEVEN_BAR, findings))
+        reject_unapplied_redactions(name, original)
+    reject_see_through(name, _pages_with(Concealment.UNEVEN_BAR, findings))
     with pikepdf.open(BytesIO(shown)) as copy:
         numbers = _pages_to_flatten(findings, len(copy.pages))
         if not numbers:
@@ -33,7 +33,7 @@ def make_copy(name: str, content: bytes, shown: bytes, findings: Sequence[Concea
         _save_only(copy, numbers, source)
         flattened = flatten(name, source, folder, colour=True, is_limited=True, allows_shades=True)
         with pikepdf.open(flattened.pdf) as pictures:
-            _erase_traces(pictures, shown, picture_pages(findings))
+            _erase_traces(pictures, shown, pages_to_rasterize(findings))
             for number in numbers:
                 _replace(copy, copy.pages[number - 1], pictures, pictures.pages[number - 1])
             return _trimmed(copy)
@@ -50,7 +50,7 @@ def _trimmed(copy: pikepdf.Pdf) -> bytes:
 def _pages_to_flatten(findings: Sequence[Concealed], count: int) -> list[int]:
     if any(finding.kind == Concealment.UNEXAMINED for finding in findings):
         return list(range(1, count + 1))
-    return picture_pages(findings)
+    return pages_to_rasterize(findings)
 
 
 def _pages_with(kind: Concealment, findings: Sequence[Concealed]) -> list[int]:

@@ -11,7 +11,7 @@ import pikepdf
 from nerima_core.files.gate.findings import Concealed, Concealment
 from nerima_core.files.gate.pdf_attachments import embedded_files
 from nerima_core.files.redaction import objects
-from nerima_core.files.redaction.duplicates import duplicates
+from nerima_core.files.redaction.duplicates import duplicate_streams
 from nerima_core.files.redaction.telling import folded, is_read
 from nerima_core.printing.uploads.layers import members
 
@@ -55,7 +55,7 @@ def _undrawn(pdf: pikepdf.Pdf, annotations: list[pikepdf.Object]) -> set[objects
     known = objects.Drawn(pdf).numbers | objects.below([*annotations, *thumbnails, *attached])
     streams = (item for item in pdf.objects if isinstance(item, pikepdf.Stream) and item.objgen not in known)
     left_over = [stream for stream in streams if _is_image(stream) or _WRITES_TEXT.search(stream.read_bytes())]
-    return {stream.objgen for stream in left_over} - duplicates(pdf, left_over, known)
+    return {stream.objgen for stream in left_over} - duplicate_streams(pdf, left_over, known)
 
 
 def _is_image(item: object) -> bool:

@@ -8,7 +8,7 @@ import pikepdf
 from PIL import ImageStat
 
 from nerima_core.files.gate import pdf_fonts, pdf_leftovers
-from nerima_core.files.gate.findings import Concealed, Concealment, on_page, picture_pages
+from nerima_core.files.gate.findings import Concealed, Concealment, on_page, pages_to_rasterize
 from nerima_core.files.redaction.canvas import drop_font_bitmaps
 from nerima_core.files.redaction.covering import Sheet
 from nerima_core.files.redaction.findings import Box, Finding, Hidden
@@ -81,7 +81,7 @@ def find(content: bytes, shown: ShownPages, folder: Path) -> list[Concealed]:
         for number in see_through_pages(shown.content, folder, only_translucent=True):
             found.append(on_page(Concealment.IN_PAGE, "半透明の塗りつぶしから、下の内容が透けています", number))
         left_over = list(pdf_leftovers.find(original, content))  # first, because reading the fonts adds objects
-        found.extend(pdf_fonts.find(original, drawn, texts, picture_pages(found), shown.with_hidden_layer))
+        found.extend(pdf_fonts.find(original, drawn, texts, pages_to_rasterize(found), shown.with_hidden_layer))
         if not found and not left_over:  # with any other finding, the copy's fonts are trimmed anyway
             found = pdf_fonts.left_over_letters(fonts.values())
     found.sort(key=lambda finding: finding.page or len(texts) + 1)

@@ -8,7 +8,7 @@ from django.db.models.functions import Coalesce, NullIf
 from django.urls import reverse
 
 from nerima_core.files import purposes
-from nerima_core.files.gate.findings import Concealment, picture_pages
+from nerima_core.files.gate.findings import Concealment, pages_to_rasterize
 from nerima_core.files.gate.models import EDITION
 from nerima_core.files.kinds import FileType
 from nerima_core.files.models import FileInspection, StoredFile
@@ -62,7 +62,7 @@ class FlaggedFile:
         It has no subject, so that it can follow the file's name.
         """
         if self.inspection.uses_copy:
-            return f"{self.copy_words}を配布・公表に使用します。"
+            return f"{self.copy_description}を配布・公表に使用します。"
         if self.inspection.is_passed:
             return "支障がないため、そのまま使用します。"
         if self.inspection.stays_online:
@@ -72,12 +72,12 @@ class FlaggedFile:
         return f"非表示の内容の指摘が{len(self.inspection.findings):,}件あるため、配布・公表を保留しています。"
 
     @property
-    def copy_words(self) -> str:
+    def copy_description(self) -> str:
         """A description of the file's safe copy that says which pages are images in it."""
         concealed = self.inspection.concealed
         if any(finding.kind == Concealment.UNEXAMINED for finding in concealed):
             return "全ページを画像にした写し"
-        numbers = picture_pages(concealed)
+        numbers = pages_to_rasterize(concealed)
         if not numbers:
             return "非表示の内容を除いた写し（画像にしたページなし）"
         return f"{_ranges(numbers)}ページ目を画像にした写し"
@@ -101,7 +101,7 @@ def known_inspection(stored: StoredFile) -> FileInspection | None:
     return FileInspection.objects.select_related("copy").filter(digest=stored.digest, purpose=stored.purpose).first()
 
 
-def flagged(files: Iterable[StoredFile | None]) -> list[FlaggedFile]:
+def flagged_files(files: Iterable[StoredFile | None]) -> list[FlaggedFile]:
     """Return the files in which an inspection has found something, whether cleared or not. Takes at most one query."""
     by_content = {(stored.digest, stored.purpose): stored for stored in files if stored and needs_inspection(stored)}
     rows = FileInspection.objects.filter(has_findings=True, digest__in=[digest for digest, _ in by_content])
@@ -119,9 +119,9 @@ def clearance_of(path: str = "") -> Subquery:
     return Subquery(rows.filter(has_findings=True).annotate(handled=handling).values("handled"))
 
 
-def held(files: QuerySet[StoredFile]) -> list[FlaggedFile]:
+def withheld_files(files: QuerySet[StoredFile]) -> list[FlaggedFile]:
     """Return the files that have findings but neither a decision nor an interim handling."""
-    return flagged(files.alias(clearance=clearance_of()).filter(clearance=HELD).order_by("pk"))
+    return flagged_files(files.alias(clearance=clearance_of()).filter(clearance=HELD).order_by("pk"))
 
 
 def clean_keys(files: QuerySet[StoredFile]) -> set[int]:

@@ -31,7 +31,7 @@ class SentUpload:
         day = format_date(timezone.localdate(self.at))
         return Exposure(self.title, self.url, day, self.stored.pk, self.stored.name, findings)
 
-    def findings_that_left(self, inspection: FileInspection) -> list[str]:
+    def exposed_findings(self, inspection: FileInspection) -> list[str]:
         """Return the descriptions of the inspection's findings whose hidden content was sent out with this upload.
 
         Findings that had been dealt with by the time of sending are left out.
@@ -42,12 +42,12 @@ class SentUpload:
         if then:
             was_copy = (then.clearance or then.interim) == Clearance.COPY
             concealed = [
-                found for found in concealed if asdict(found) not in then.findings and _has_left(found, was_copy)
+                found for found in concealed if asdict(found) not in then.findings and _was_exposed(found, was_copy)
             ]
         return [str(finding) for finding in concealed if self.is_whole or finding.kind != Concealment.BESIDE_PAGES]
 
 
-def _has_left(unknown: Concealed, was_copy: bool) -> bool:
+def _was_exposed(unknown: Concealed, was_copy: bool) -> bool:
     """Return whether the content of a newly discovered finding was sent out, given whether a safe copy was sent.
 
     A copy could still leak through its fonts or a viewer-dependent layer. Font findings add nothing for a file that a

@@ -37,7 +37,7 @@ class WorkbookFindings:
             cells.append(cell)
 
     @contextmanager
-    def despite_damage(self) -> Iterator[None]:
+    def tolerate_parse_errors(self) -> Iterator[None]:
         """Return a context manager that records a parsing error as a finding and lets the examination continue.
 
         A person may approve an unreadable part, so it must not stop a black box elsewhere from being found.

@@ -56,7 +56,7 @@ def rendering(code: str, kind: ValueKind) -> Rendering:
     return Rendering(
         is_plain=shows_value and all(map(_is_known, pieces)),
         is_blank=not (shows_value or pieces),
-        words=words_in("".join(pieces)),
+        words=literal_text("".join(pieces)),
         ink=next((_INKS[piece] for piece in pieces if piece in _INKS), None),
     )
 
@@ -85,7 +85,7 @@ def _hides_date(code: str, is_duration: bool) -> bool:
     return False
 
 
-def words_in(code: str) -> str:
+def literal_text(code: str) -> str:
     """Return the literal text in an Excel number format, with blanks in place of its codes."""
     words = []
     for piece in _PIECE.findall(code.lower()):

@@ -9,7 +9,7 @@ from xml.etree.ElementTree import Element
 from nerima_core.files.gate import workbook_vocabulary as vocabulary
 from nerima_core.files.gate.workbook_colours import local_name
 from nerima_core.files.gate.workbook_findings import WorkbookFindings
-from nerima_core.files.gate.workbook_formats import words_in
+from nerima_core.files.gate.workbook_formats import literal_text
 
 _WORD = re.compile(r"[^\W\d_]+|\d{4,}")
 _ASCII = re.compile(r"[\x00-\x7f]+")
@@ -62,7 +62,7 @@ def _texts(element: Element, name: str) -> Iterator[str]:
     """Yield the element's texts and attribute values that a person may have written. Other ASCII is program syntax."""
     for key, value in element.items():
         if key == "formatCode":
-            yield words_in(value)
+            yield literal_text(value)
         elif key == "Target" and element.get("TargetMode") == "External":
             address = unquote(value)
             yield _ASCII.sub(" ", address) if address.startswith(("http://", "https://")) else address

@@ -43,7 +43,7 @@ class _Examination:
         self._places = {sheet.part: f"シート「{sheet.name}」" for sheet in self._workbook.sheets}
         self._follow("")
         self._palette = Palette(Element("theme"), Element("styles"))
-        with self._findings.despite_damage():
+        with self._findings.tolerate_parse_errors():
             self._palette = Palette(self._tree("theme"), self._tree("styles"))
 
     def findings(self) -> list[Concealed]:
@@ -54,9 +54,9 @@ class _Examination:
         # The cells come last, because they may use up the budget.
         for part in parts:
             if part not in with_cells:
-                with self._findings.despite_damage():
+                with self._findings.tolerate_parse_errors():
                     self._check_part(part)
-        with self._findings.despite_damage():
+        with self._findings.tolerate_parse_errors():
             self._check_cells()
             self._markup.check_words()
         return self._findings.listed()
@@ -105,7 +105,7 @@ class _Examination:
 
     def _check_drawing(self, part: str, place: str) -> None:
         for shape in self._drawing(part):
-            with self._findings.despite_damage():
+            with self._findings.tolerate_parse_errors():
                 is_comment = shape.find("{*}ClientData[@ObjectType='Note']") is not None
                 if has_black(shape, self._palette):
                     self._findings.add("黒い図形または太い黒線があります", place, _corner(shape), is_covered=True)
@@ -128,7 +128,7 @@ class _Examination:
         unused = {number for number, value in enumerate(strings) if value.text.strip() or value.has_stray_reading}
         for sheet in self._workbook.sheets:
             cells = SheetCells(self._places[sheet.part], styles, strings, self._findings)
-            with self._findings.despite_damage():
+            with self._findings.tolerate_parse_errors():
                 self._check_sheet(sheet, cells)
             unused -= cells.used_strings
             self._markup.shown |= cells.shown | {sheet.name}
@@ -149,7 +149,7 @@ class _Examination:
     def _check_sheet(self, sheet: Worksheet, cells: SheetCells) -> None:
         place = self._places[sheet.part]
         for element in self._pieces(sheet.part):
-            with self._findings.despite_damage():
+            with self._findings.tolerate_parse_errors():
                 self._markup.check(element, "worksheet", place)
                 cells.note(element)
         if sheet.is_hidden and cells.shown:

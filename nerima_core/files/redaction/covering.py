@@ -16,7 +16,7 @@ from nerima_core.files.redaction import faint_content, rasters, scans
 from nerima_core.files.redaction.canvas import MARGIN, Canvas
 from nerima_core.files.redaction.findings import Box, Finding, Hidden
 from nerima_core.files.redaction.interpreter import Painting
-from nerima_core.files.redaction.marks import Mark, MarkKind, Piece, around, transformed
+from nerima_core.files.redaction.marks import Mark, MarkKind, Piece, bounds_of_pieces, transformed
 from nerima_core.files.redaction.objects import is_hidden
 from nerima_core.files.redaction.shadows import is_decoration
 from nerima_core.files.redaction.telling import folded, has_unread_words, is_read
@@ -82,7 +82,7 @@ class Sheet:
             found = Image.new("L", mask.size)
             for box in (*self._visibility.drawings, *self._visibility.images):
                 found.paste(255, self._canvas.place(box))
-            for place, patch in rasters.patches(rasters.widened(ImageChops.darker(mask, found), 3)):
+            for place, patch in rasters.patches(rasters.dilated(ImageChops.darker(mask, found), 3)):
                 yield self._canvas.box_at(place), patch
 
     def _at(self, box: Box | None, kind: Hidden, what: str) -> Finding:
@@ -127,7 +127,7 @@ class Sheet:
             one for one in self._there if one in unseen and all(box.shared(one.box) < _HALF for box in read[one.text])
         ]
         recognised = [one for one in hidden if self._may_be_recognised(one)]
-        return set(hidden) - (scans.on_ink(self._canvas, recognised) if recognised else set())
+        return set(hidden) - (scans.letters_on_ink(self._canvas, recognised) if recognised else set())
 
     def _may_be_recognised(self, letter: Piece) -> bool:
         """Scanners write their words without paint, or put the whole scan over them."""
@@ -158,7 +158,7 @@ class Sheet:
                 kind, what = Hidden.UNDER_IMAGE, f"画像の下に文字が残っています（{count}）"
             else:
                 kind, what = Hidden.UNDER_FILL, f"塗りつぶしの下に文字が残っています（{count}）"
-            yield self._at(around(letters), kind, what)
+            yield self._at(bounds_of_pieces(letters), kind, what)
 
     def _is_touched_stop(self, letters: list[Piece]) -> bool:
         """A ring, a rule or the next letter is enough to hide a full stop between letters that are read."""
@@ -194,7 +194,7 @@ class Sheet:
         if self.painting.is_unclear or any(map(scans.may_hold_writing, self.painting.placeless_images)):
             doubts.append((None, "模様やマスクの中の文字・画像、または解釈できない描画"))
         if len(overprinted := self._overprinted()) > 1:
-            doubts.append((around(overprinted), "文字の上に別の文字"))
+            doubts.append((bounds_of_pieces(overprinted), "文字の上に別の文字"))
         for mark in self._images:
             box = mark.pieces[0].box
             if box.longest < _SHRUNK and mark.image.Width * mark.image.Height > _PIXELS:
@@ -241,7 +241,7 @@ class Sheet:
                 below = [one for one in self._words if box.shared(one.box) >= _HALF]
                 if below:
                     what = f"注釈の下に文字が残っています（{len(below)}文字）。墨塗りが確定していません"
-                    yield Finding(Hidden.UNDER_ANNOTATION, what, self.number, around(below), self._seen.y1)
+                    yield Finding(Hidden.UNDER_ANNOTATION, what, self.number, bounds_of_pieces(below), self._seen.y1)
                 else:
                     what = "注釈があります。削除するか、紙面に統合してください"
                     yield Finding(Hidden.ANNOTATION, what, self.number, box, self._seen.y1)

@@ -45,7 +45,9 @@ class _Summary:
         return other.codes in self.codes and other.curves <= self.curves and other.lines <= self.lines
 
 
-def duplicates(pdf: pikepdf.Pdf, undrawn: Iterable[pikepdf.Stream], drawn: set[objects.Number]) -> set[objects.Number]:
+def duplicate_streams(
+    pdf: pikepdf.Pdf, undrawn: Iterable[pikepdf.Stream], drawn: set[objects.Number]
+) -> set[objects.Number]:
     """Return the object numbers of the `undrawn` streams whose whole text appears on one page, in the same order."""
     texts = {stream.objgen: summary for stream in undrawn if (summary := _plain_text(stream))}
     if not texts or _has_undrawn_font(pdf, drawn):

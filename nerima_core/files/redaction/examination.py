@@ -29,7 +29,7 @@ from nerima_core.files.redaction.interpreter import Painting
 from nerima_core.files.redaction.parts import in_document
 from nerima_core.files.redaction.telling import unshown
 from nerima_core.files.redaction.translucency import see_through_pages
-from nerima_core.files.redaction.unused_objects import unaccounted
+from nerima_core.files.redaction.unused_objects import unshown_content_findings
 from nerima_core.printing import document_info
 
 _SECONDS = 50  # the server takes a request for a dead one soon after
@@ -126,7 +126,12 @@ def findings_in(
                 report(number, len(pdf.pages))
         shown = "".join(words)
         found = sorted([*found, *_see_through(content, folder)], key=lambda finding: finding.page or 0)
-        return [*found, *unshown(pdf, shown), *in_document(pdf, content, shown, publisher), *unaccounted(pdf, shown)]
+        return [
+            *found,
+            *unshown(pdf, shown),
+            *in_document(pdf, content, shown, publisher),
+            *unshown_content_findings(pdf, shown),
+        ]
     except UNREADABLE:
         return None
 

@@ -54,7 +54,7 @@ def flatten(
     """
     with opened(name, source, MAX_PAGES) as pdf:
         count = len(pdf.pages)
-        refuse_marked(name, pdf)
+        reject_unapplied_redactions(name, pdf)
         if any(abs(float(side)) > _LONGEST for page in pdf.pages for side in page.mediabox):
             raise TooIntricate(name)
         with source.open("rb") as file:
@@ -71,21 +71,21 @@ def flatten(
     pages = sorted(folder.glob("page-*"))
     if see_through is None or len(pages) != count:
         raise BrokenFile(name)
-    refuse_see_through(name, see_through)
+    reject_see_through(name, see_through)
     with (folder / "copy.pdf").open("wb") as out:
         write_pdf(out, zip(map(Path.read_bytes, pages), sizes, strict=True), count)
     with opened(name, folder / "copy.pdf", MAX_PAGES) as copy:
-        if len(copy.pages) != count or any(unused_objects.unaccounted(copy, "")):
+        if len(copy.pages) != count or any(unused_objects.unshown_content_findings(copy, "")):
             raise BrokenFile(name)
     return Copy(folder / "copy.pdf", pages)
 
 
-def refuse_marked(name: str, pdf: pikepdf.Pdf) -> None:
+def reject_unapplied_redactions(name: str, pdf: pikepdf.Pdf) -> None:
     """Raise UnsafeRedaction if the PDF has a redaction that was marked but not applied."""
     _refuse(name, "墨塗りの指定が確定していません", "墨塗りを適用して保存", _marked(pdf))
 
 
-def refuse_see_through(name: str, pages: Sequence[int]) -> None:
+def reject_see_through(name: str, pages: Sequence[int]) -> None:
     """Raise UnsafeRedaction if `pages`, the numbers of the pages with see-through redaction boxes, is not empty."""
     _refuse(name, "墨塗りが透けています", "不透明な黒で塗り直", pages)
 

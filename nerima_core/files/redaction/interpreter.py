@@ -14,7 +14,7 @@ from nerima_core.files.redaction.findings import Box
 from nerima_core.files.redaction.glyphs import Font, font_key
 from nerima_core.files.redaction.marks import Content, Mark, MarkKind, Matrix, Piece, Segment, transformed
 from nerima_core.files.redaction.objects import children, is_hidden
-from nerima_core.files.redaction.paths import intricate, subpaths_of
+from nerima_core.files.redaction.paths import informative_subpaths, subpaths_of
 
 _PATH = frozenset({"m", "l", "c", "v", "y", "h", "re", "W", "W*"})
 _FILLS = frozenset({"f", "F", "f*", "B", "B*", "b", "b*"})
@@ -193,7 +193,7 @@ class Painting:
         pen = max(0.1, self._state.pen * sqrt(abs(a * d - b * c))) if name in _STROKES else 0.0
         is_filled = name not in ("S", "s")
         subpaths = list(subpaths_of(steps, self._state.matrix))
-        telling = intricate(subpaths, is_filled)
+        telling = informative_subpaths(subpaths, is_filled)
         drawn, absent = whole + f" {name}".encode(), whole + b" n" if clips else b""
         if name == "n":
             if not telling or not all(one.is_small for one in telling):

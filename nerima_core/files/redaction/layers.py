@@ -58,7 +58,7 @@ def layers_of(marks: Sequence[Mark], found: Sequence[Overlap], least: float) -> 
     return list(layers.values())
 
 
-def crowded(marks: Sequence[Mark]) -> list[Mark]:
+def densely_packed_marks(marks: Sequence[Mark]) -> list[Mark]:
     """Return the marks that are packed as closely as the bars of a barcode or the strokes of plotted letters."""
     cells: dict[tuple[float, float], dict[Box, Mark]] = defaultdict(dict)
     for mark in marks:

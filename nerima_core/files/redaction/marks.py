@@ -86,7 +86,7 @@ def bounds(points: Iterable[Point]) -> Box:
     return Box(min(xs), min(ys), max(xs), max(ys))
 
 
-def around(pieces: Iterable[Piece]) -> Box:
+def bounds_of_pieces(pieces: Iterable[Piece]) -> Box:
     """Return the smallest box that contains all the pieces."""
     return bounds(corner for one in pieces for corner in ((one.box.x0, one.box.y0), (one.box.x1, one.box.y1)))
 

@@ -13,8 +13,8 @@ from statistics import median
 from PIL import Image, ImageChops, ImageDraw, ImageFilter, ImageFont
 
 from nerima_core.files.redaction.canvas import Canvas
-from nerima_core.files.redaction.marks import Piece, around
-from nerima_core.files.redaction.rasters import Place, at_least, below, widened
+from nerima_core.files.redaction.marks import Piece, bounds_of_pieces
+from nerima_core.files.redaction.rasters import Place, at_least, below, dilated
 from nerima_core.printing.glyphs import find_font
 
 _LABELS = ("開示", "公開", "削除", "省略", "墨塗", "黒塗")  # these also match 非開示, 不開示, 非公開 and 墨塗り
@@ -30,7 +30,7 @@ _CHANGE = 16  # of 255, on average; less is blank paper or a ruled line
 _REPEATS = 0.2  # ink repeats if a shift changes it by less than this share of what a nudge does
 
 
-def replaced(canvas: Canvas, page: Image.Image, letters: Sequence[Piece]) -> set[Piece]:
+def masked_letters(canvas: Canvas, page: Image.Image, letters: Sequence[Piece]) -> set[Piece]:
     """Return the OCR letters at which the rendered `page` shows a masking pattern or a label such as 非開示 instead."""
     return {*_on_pattern(canvas, page, letters), *_on_label(canvas, page, letters)} if len(letters) > 1 else set()
 
@@ -38,7 +38,7 @@ def replaced(canvas: Canvas, page: Image.Image, letters: Sequence[Piece]) -> set
 def _on_pattern(canvas: Canvas, page: Image.Image, letters: Sequence[Piece]) -> Iterator[Piece]:
     """Yield runs of differing OCR letters that lie on ink that repeats along the line, such as hatching."""
     is_down = median(abs(a.box.y0 - b.box.y0) - abs(a.box.x0 - b.box.x0) for a, b in pairwise(letters)) > 0
-    left, top, *_ = place = canvas.place(around(letters).grown(12))
+    left, top, *_ = place = canvas.place(bounds_of_pieces(letters).grown(12))
     part = page.crop(place).filter(ImageFilter.BoxBlur(1))
     window = ImageFilter.BoxBlur(_WINDOW[::-1] if is_down else _WINDOW)
 
@@ -48,7 +48,7 @@ def _on_pattern(canvas: Canvas, page: Image.Image, letters: Sequence[Piece]) -> 
 
     least, most = reduce(ImageChops.darker, map(change, _SHIFTS)), reduce(ImageChops.lighter, map(change, _NUDGES))
     repeats = at_least(ImageChops.subtract(most.point(lambda value: value * _REPEATS), least), 1)
-    repeats = widened(ImageChops.darker(repeats, at_least(most, _CHANGE)), 1)
+    repeats = dilated(ImageChops.darker(repeats, at_least(most, _CHANGE)), 1)
 
     def is_on(letter: Piece) -> bool:
         x0, y0, x1, y1 = canvas.place(letter.box)

@@ -92,7 +92,7 @@ def subpaths_of(instructions: Sequence[Any], matrix: Matrix) -> Iterator[Subpath
     return (one for one in found if len(one.points) > 1)
 
 
-def intricate(subpaths: Sequence[Subpath], is_filled: bool) -> list[Subpath]:
+def informative_subpaths(subpaths: Sequence[Subpath], is_filled: bool) -> list[Subpath]:
     """Return the subpaths of one path that can carry information, such as parts of letters.
 
     Small shapes with holes count too, because a letter such as 0 or 日 consists only of convex parts.

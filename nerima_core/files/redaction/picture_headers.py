@@ -38,7 +38,7 @@ _TECHNICAL = re.compile(
 _SETTING = re.compile(r"\s*\d{1,5}(/\d+)?\s*")
 
 
-def in_pictures(pdf: pikepdf.Pdf, streams: Iterable[pikepdf.Stream]) -> Iterator[Finding]:
+def image_metadata_findings(pdf: pikepdf.Pdf, streams: Iterable[pikepdf.Stream]) -> Iterator[Finding]:
     """Yield findings for thumbnails and metadata in the JPEG and JPEG 2000 images of a PDF.
 
     It examines the images among `streams`, and the inline images in those streams and in the pages.
@@ -48,7 +48,7 @@ def in_pictures(pdf: pikepdf.Pdf, streams: Iterable[pikepdf.Stream]) -> Iterator
         *packing, last = children(picture.get("/Filter")) or [picture.get("/Filter")]
         if last in ("/DCTDecode", "/JPXDecode"):
             content = _unpacked(data.read_raw_bytes(), packing)
-            found.update(set(_jpeg(content) if content.startswith(b"\xff") else _boxes(content)))
+            found.update(set(_jpeg_metadata(content) if content.startswith(b"\xff") else _jpeg2000_metadata(content)))
     if count := found.pop(_THUMBNAIL, 0):
         what = f"画像の中に縮小画像が残っています。墨塗り前の内容が含まれているおそれがあります（{count}件）"
         yield Finding(Hidden.THUMBNAIL, what)
@@ -77,7 +77,7 @@ def _unpacked(data: bytes, filters: list[Any]) -> bytes:
         return pdf.make_stream(data, Filter=filters).read_bytes(pikepdf.StreamDecodeLevel.specialized)
 
 
-def _boxes(data: bytes) -> Iterator[str]:
+def _jpeg2000_metadata(data: bytes) -> Iterator[str]:
     """Yield a label for each piece of metadata in the boxes of a JPEG 2000 file.
 
     A box without a four-byte length is taken to extend to the end.
@@ -86,13 +86,13 @@ def _boxes(data: bytes) -> Iterator[str]:
         length = int.from_bytes(data[:4])
         end = length if length >= 8 else len(data)
         if data[4:8] == b"jp2c":
-            yield from _jpeg(data[data.find(b"\xff\x4f", 8) + 2 : end])
+            yield from _jpeg_metadata(data[data.find(b"\xff\x4f", 8) + 2 : end])
         elif data[4:8] not in _BOXES:
             yield "付加データ"
         data = data[end:]
 
 
-def _jpeg(data: bytes) -> Iterator[str]:
+def _jpeg_metadata(data: bytes) -> Iterator[str]:
     """Yield a label for each piece of metadata in a JPEG, or in the header of a JPEG 2000 codestream."""
     data, end = data.removeprefix(b"\xff\x4f"), 0
     while (marker := _MARKER.search(data, end)) and (code := marker[0][1]) != _PIXELS_2000:

@@ -35,7 +35,7 @@ def edges(drawing: Image.Image, contrast: int = CONTRAST) -> Image.Image:
     return ImageChops.lighter(differing(drawing, beside, contrast), differing(drawing, above, contrast))
 
 
-def widened(mask: Image.Image, reach: int) -> Image.Image:
+def dilated(mask: Image.Image, reach: int) -> Image.Image:
     """Return the mask dilated by `reach` pixels, up to 7.
 
     A blur is used because Pillow's rank filters are far slower.
@@ -43,7 +43,7 @@ def widened(mask: Image.Image, reach: int) -> Image.Image:
     return at_least(mask.filter(ImageFilter.BoxBlur(reach)), 1)
 
 
-def narrowed(mask: Image.Image, reach: int) -> Image.Image:
+def eroded(mask: Image.Image, reach: int) -> Image.Image:
     """Return the mask eroded by `reach` pixels, up to 7."""
     return at_least(mask.filter(ImageFilter.BoxBlur(reach)), 255)
 
@@ -53,10 +53,10 @@ def solid(mask: Image.Image, reach: int = 3) -> Image.Image:
 
     By default, at 100 dpi, areas 2 mm wide remain, which is wider than any stroke of an ordinary letter.
     """
-    return widened(narrowed(mask, reach), reach)
+    return dilated(eroded(mask, reach), reach)
 
 
-def busy(mask: Image.Image, share: float = _BUSY) -> Image.Image:
+def dense_regions(mask: Image.Image, share: float = _BUSY) -> Image.Image:
     """Return a mask of the regions where the edges in `mask` are as dense as in writing or a barcode."""
     return at_least(mask.filter(ImageFilter.BoxBlur(_WINDOW)), 255 * share)
 

@@ -14,9 +14,19 @@ from PIL import Image, ImageChops, ImageStat
 from nerima_core.files.redaction.canvas import Canvas, Variant
 from nerima_core.files.redaction.findings import Box
 from nerima_core.files.redaction.glyphs import UNKNOWN
-from nerima_core.files.redaction.marks import MarkKind, Piece, around
-from nerima_core.files.redaction.mask_patterns import replaced
-from nerima_core.files.redaction.rasters import WRITTEN, at_least, below, busy, count, edges, narrowed, patches, solid
+from nerima_core.files.redaction.marks import MarkKind, Piece, bounds_of_pieces
+from nerima_core.files.redaction.mask_patterns import masked_letters
+from nerima_core.files.redaction.rasters import (
+    WRITTEN,
+    at_least,
+    below,
+    count,
+    dense_regions,
+    edges,
+    eroded,
+    patches,
+    solid,
+)
 
 _DPI = 150
 _BODY = 36  # pixels; a larger letter is examined in a reduced image
@@ -31,7 +41,7 @@ _FAINT = 10
 _TALLEST = 70  # pixels at 100 dpi (18 mm); a taller dark area is a photograph
 
 
-def on_ink(canvas: Canvas, letters: Sequence[Piece]) -> set[Piece]:
+def letters_on_ink(canvas: Canvas, letters: Sequence[Piece]) -> set[Piece]:
     """Return the invisible OCR letters at which the scan shows writing, rather than a blank, box, pattern or label."""
     canvas = Canvas(canvas.painting, canvas.sheet, _DPI)
     typed = {one: one.absent for one in canvas.painting.marks if one.kind is MarkKind.TEXT}
@@ -60,7 +70,7 @@ def on_ink(canvas: Canvas, letters: Sequence[Piece]) -> set[Piece]:
             boxed.add(letter)
         elif (weaker if letter.text.isalnum() and letter.text not in _ONE_WAY else stronger) < _LEAST:
             blank.add(letter)
-    return set(letters) - boxed - set(_gaps(letters, blank)) - replaced(canvas, page, letters)
+    return set(letters) - boxed - set(_gaps(letters, blank)) - masked_letters(canvas, page, letters)
 
 
 def _gaps(letters: Sequence[Piece], blank: set[Piece]) -> Iterator[Piece]:
@@ -74,7 +84,7 @@ def _gaps(letters: Sequence[Piece], blank: set[Piece]) -> Iterator[Piece]:
         run = list(group)
         if not is_blank or not (len(run) > 3 or any(one.text.isalnum() or one.text == UNKNOWN for one in run)):
             continue
-        box, size = around(run), run[0].size
+        box, size = bounds_of_pieces(run), run[0].size
         is_short = len(run) < 3 and box.area < (1.2 if is_rough else 0.5) * size * size
         if not (is_short and any(one not in blank and box.grown(size).shared(one.box) for one in letters)):
             yield from run
@@ -96,7 +106,7 @@ def shows_through(image: Any, box: Box) -> bool:
     drawing = pixels(image, sqrt(box.area / (image.Width * image.Height)) * 100 / 72)
     if drawing is None:
         return False
-    inner = narrowed(below(drawing, _MARKER), 3)
+    inner = eroded(below(drawing, _MARKER), 3)
     for (x0, y0, x1, y1), _ in patches(inner, share=0.5) if inner.getbbox() else ():
         bar, area = inner.crop((x0, y0, x1, y1)), (x1 - x0) * (y1 - y0)
         if min(bar.size) > _TALLEST or max(bar.size) < 20 or count(bar) < 0.6 * area:
@@ -105,7 +115,7 @@ def shows_through(image: Any, box: Box) -> bool:
         is_on_paper = count(at_least(frame, 190)) >= 0.35 * (frame.width * frame.height - area)
         part = drawing.crop((x0, y0, x1, y1))
         noise = ImageStat.Stat(ImageChops.difference(part, ImageChops.offset(part, 1, 0)), bar).median[0]
-        faint = ImageChops.darker(edges(part, _FAINT + 5 * noise), narrowed(bar, 1))
+        faint = ImageChops.darker(edges(part, _FAINT + 5 * noise), eroded(bar, 1))
         if is_on_paper and count(faint) >= max(60, 0.05 * count(bar)):
             return True
     return False
@@ -116,7 +126,7 @@ def may_hold_writing(image: Any) -> bool:
     or a gradient.
     """
     drawing = pixels(image, min(1.0, 1200 / max(image.Width, image.Height)))
-    return drawing is None or busy(edges(drawing), WRITTEN).getbbox() is not None
+    return drawing is None or dense_regions(edges(drawing), WRITTEN).getbbox() is not None
 
 
 def pixels(image: Any, scale: float) -> Image.Image | None:

@@ -13,8 +13,8 @@ import pikepdf
 from PIL import Image, ImageChops, ImageFilter, ImageOps, ImageStat
 
 from nerima_core.files.redaction.canvas import Canvas, Variant
-from nerima_core.files.redaction.marks import Mark, MarkKind, around
-from nerima_core.files.redaction.rasters import at_least, below, count, differing, edges, spread, widened
+from nerima_core.files.redaction.marks import Mark, MarkKind, bounds_of_pieces
+from nerima_core.files.redaction.rasters import at_least, below, count, differing, dilated, edges, spread
 from nerima_core.files.redaction.scans import pixels
 
 _MOST_PIXELS = 3_000_000  # a larger picture is a scan or a photograph
@@ -37,7 +37,7 @@ def is_decoration(canvas: Canvas, mark: Mark) -> bool:
         return False
     if not mark.unmasked:
         is_smooth = spread(colours) > 0 and edges(colours).getbbox() is None  # a blank one may be a misread scan
-        return is_smooth and all(_has_humps(colours, most=1))
+        return is_smooth and all(_has_few_peaks(colours, most=1))
     mask = _plane(mark.image.get("/SMask"))
     if mask is None or not _is_one_colour(colours, mask):
         return False
@@ -65,7 +65,7 @@ def _is_one_colour(colours: Image.Image, mask: Image.Image) -> bool:
         return True
     mask = mask.resize(colours.size)
     shape = at_least(mask, 1)
-    rim = widened(edges(shape), 3)  # resampling leaves ripples there
+    rim = dilated(edges(shape), 3)  # resampling leaves ripples there
     if all(spread(colours, ImageChops.subtract(part, rim)) <= _NOISE for part in (shape, ImageChops.invert(shape))):
         return True
     return differing(colours, _as_bright_as(colours, mask), _NOISE).getbbox() is None
@@ -80,8 +80,8 @@ def _is_plain_shape(mask: Image.Image, mark: Mark) -> bool:
     if 4 * (right - left) * (bottom - top) < mask.width * mask.height:
         return False  # such as a tick on a clear sheet
     if mark.pieces[0].box.longest <= _LETTER or not is_blurred(mask):
-        return all(_has_humps(mask, most=1))
-    return all(_has_humps(mask, most=2)) or _is_bar_chart(mask)
+        return all(_has_few_peaks(mask, most=1))
+    return all(_has_few_peaks(mask, most=2)) or _is_bar_chart(mask)
 
 
 def _is_bar_chart(mask: Image.Image) -> bool:
@@ -91,10 +91,10 @@ def _is_bar_chart(mask: Image.Image) -> bool:
     """
     peak = spread(mask)
     is_flat = count(at_least(mask, 0.95 * peak)) > _FLAT_TOP * count(at_least(mask, peak / 2))
-    return is_flat and any(_has_humps(mask, most=1))
+    return is_flat and any(_has_few_peaks(mask, most=1))
 
 
-def _has_humps(plane: Image.Image, *, most: int) -> Iterator[bool]:
+def _has_few_peaks(plane: Image.Image, *, most: int) -> Iterator[bool]:
     """Yield whether every row, then whether every column, has at most `most` peaks of brightness.
 
     Writing has a peak at each stroke.
@@ -126,7 +126,7 @@ def _repeats_text(canvas: Canvas, mark: Mark, mask: Image.Image) -> bool:
     """
     canvas = Canvas(canvas.painting, mark.pieces[0].box, _DPI)
     texts = [text for text in canvas.painting.marks if text.kind is MarkKind.TEXT and text.pieces]
-    texts = [text for text in texts if canvas.sheet.shared(around(text.pieces))]
+    texts = [text for text in texts if canvas.sheet.shared(bounds_of_pieces(text.pieces))]
     if not texts:
         return False
     data = ImageChops.invert(ImageOps.autocontrast(mask)).tobytes().hex()
@@ -136,13 +136,13 @@ def _repeats_text(canvas: Canvas, mark: Mark, mask: Image.Image) -> bool:
     if place is None:
         return False
     box = canvas.box_at(place).grown(_OFFSET)
-    letters = _ink(canvas, {text: text.alone for text in texts if box.shared(around(text.pieces)) >= 0.5})
+    letters = _ink(canvas, {text: text.alone for text in texts if box.shared(bounds_of_pieces(text.pieces)) >= 0.5})
     if at_least(letters, 64).getbbox() is None:
         return False
     shadow = ImageOps.autocontrast(shadow.filter(ImageFilter.GaussianBlur(1)))
     casts = _casts(letters, shadow)
     nearest = nsmallest(6, casts, key=lambda cast: ImageStat.Stat(ImageChops.difference(shadow, cast)).sum[0])
-    return any(_misfit(shadow, cast) < _MISFIT for cast in nearest)
+    return any(_worst_difference(shadow, cast) < _MISFIT for cast in nearest)
 
 
 def _ink(canvas: Canvas, replaced: dict[Mark, bytes]) -> Image.Image:
@@ -154,7 +154,7 @@ def _casts(letters: Image.Image, shadow: Image.Image) -> Iterator[Image.Image]:
     """Yield the shadows and glows that the letters could have at the place of `shadow`."""
     shadow_x, shadow_y = _centre(shadow)
     for glow in _GLOWS:
-        thick = widened(widened(at_least(letters, 64), glow // 2), glow - glow // 2) if glow else letters
+        thick = dilated(dilated(at_least(letters, 64), glow // 2), glow - glow // 2) if glow else letters
         x, y = _centre(thick)
         shift = (1, 0, x - shadow_x, 0, 1, y - shadow_y)
         moved = thick.transform(thick.size, Image.Transform.AFFINE, shift, Image.Resampling.BILINEAR)
@@ -175,7 +175,7 @@ def _as_bright_as(model: Image.Image, plane: Image.Image) -> Image.Image:
     return plane.point([min(255, round(value * factor)) for value in range(256)])
 
 
-def _misfit(shadow: Image.Image, cast: Image.Image) -> int:
+def _worst_difference(shadow: Image.Image, cast: Image.Image) -> int:
     """Return how much the actual `shadow` differs from the simulated `cast` at their worst place, out of 255.
 
     Each letter may shift slightly, because Microsoft Office spaces a shadow's letters differently.

@@ -15,9 +15,9 @@ from PIL import Image, ImageChops, ImageFilter, ImageOps
 from nerima_core.files.redaction import objects
 from nerima_core.files.redaction.canvas import MARGIN, Canvas, Variant, drop_font_bitmaps
 from nerima_core.files.redaction.interpreter import Painting
-from nerima_core.files.redaction.layers import crowded
+from nerima_core.files.redaction.layers import densely_packed_marks
 from nerima_core.files.redaction.marks import Mark, MarkKind, Piece, transformed
-from nerima_core.files.redaction.rasters import at_least, below, count, differing, edges, narrowed, widened
+from nerima_core.files.redaction.rasters import at_least, below, count, differing, dilated, edges, eroded
 from nerima_core.files.redaction.scans import may_hold_writing
 from nerima_core.files.redaction.shadows import is_blurred, is_decoration
 from nerima_core.printing.uploads.margins import grey_pictures
@@ -95,7 +95,7 @@ def _is_whited_out(words: Image.Image, ground: Image.Image, opaque_words: Image.
     hidden = ImageChops.darker(opaque_words, opaque).point(lambda value: 255 * (value >= _WHITE))
     paths = ImageChops.difference(ground, opaque)
     detail = edges(paths.point(lambda value: value if value < 2 * _READABLE else 0), 2)
-    detail = ImageChops.darker(detail, narrowed(hidden, 1))  # not the edges of what is written on the white
+    detail = ImageChops.darker(detail, eroded(hidden, 1))  # not the edges of what is written on the white
     # Without a margin, the blur would repeat the edge of a tinted sheet until it is as dense as writing.
     detail = ImageOps.expand(detail, 1).filter(ImageFilter.BoxBlur(4))
     return bool(ImageChops.darker(faint, hidden).getbbox() or at_least(detail, 255 * _DETAIL).getbbox())
@@ -104,7 +104,7 @@ def _is_whited_out(words: Image.Image, ground: Image.Image, opaque_words: Image.
 def _is_painted_out(words: Image.Image, ground: Image.Image, opaque_words: Image.Image, opaque: Image.Image) -> bool:
     """Return whether letters show faintly through a nearly opaque box of any colour."""
     box = ImageChops.subtract(differing(ground, opaque, 1), differing(ground, opaque, _READABLE))
-    hiding = narrowed(ImageChops.subtract(box, differing(opaque_words, opaque, 1)), 1)
+    hiding = eroded(ImageChops.subtract(box, differing(opaque_words, opaque, 1)), 1)
     faint = at_least(_faint_letters(words, ground, reads_dark=True), 1)
     return count(ImageChops.darker(faint, hiding)) >= _FEW
 
@@ -126,7 +126,7 @@ def _faint_letters(words: Image.Image, ground: Image.Image, *, reads_dark: bool)
     """
     letters = ImageChops.difference(words, ground)
     contrast = letters if reads_dark else ImageChops.subtract(words, ground)
-    return ImageChops.subtract(letters, widened(at_least(contrast, _READABLE), 2))
+    return ImageChops.subtract(letters, dilated(at_least(contrast, _READABLE), 2))
 
 
 def _may_cover_something(source: Path | bytes, number: int, translucent: Image.Image, boxes: Image.Image) -> bool:
@@ -151,7 +151,7 @@ def _may_cover_something(source: Path | bytes, number: int, translucent: Image.I
 def _has_veiled_content(canvas: Canvas, area: Image.Image, boxes: Image.Image) -> bool:
     """Return whether text, a drawing, a barcode or image detail lies under `area`, the translucent part of `boxes`."""
     marks = canvas.painting.marks
-    codes = set(crowded([mark for mark in marks if mark.kind is MarkKind.PLAIN]))
+    codes = set(densely_packed_marks([mark for mark in marks if mark.kind is MarkKind.PLAIN]))
     pieces = [piece for mark in marks for piece in mark.pieces if area.crop(canvas.place(piece.box)).getbbox()]
     covers = [piece for piece in pieces if not piece.text and not piece.is_thin]
     has_shading = "sh" in canvas.painting.operators  # a shading is not a mark, and may lie over anything
@@ -211,7 +211,7 @@ def _is_opaque(mask: Image.Image) -> bool:
     Having some opaque pixels is not enough, because a marker pen's strokes are opaque where they cross.
     """
     opaque = at_least(mask, 255)
-    veil = narrowed(ImageChops.subtract(at_least(mask, _SHADOW), opaque), 2)
+    veil = eroded(ImageChops.subtract(at_least(mask, _SHADOW), opaque), 2)
     return count(opaque) > (0 if is_blurred(mask) else count(veil))
 
 

@@ -12,10 +12,10 @@ from typing import Any
 import pikepdf
 
 from nerima_core.files.redaction import objects, telling
-from nerima_core.files.redaction.duplicates import duplicates
+from nerima_core.files.redaction.duplicates import duplicate_streams
 from nerima_core.files.redaction.findings import Finding, Hidden
 from nerima_core.files.redaction.parts import count_values
-from nerima_core.files.redaction.picture_headers import in_pictures
+from nerima_core.files.redaction.picture_headers import image_metadata_findings
 
 # The content under these keys is reported by other checks (`parts`, `covering`).
 _REPORTED = ("/Thumb", "/PieceInfo", "/EmbeddedFiles", "/EF", "/JS", "/XFA", "/OCProperties")
@@ -32,7 +32,7 @@ _IDENTIFIER = re.compile(r"[!-?A-~]*")
 _STRUCTURE = frozenset({"/XRef", "/ObjStm", "/Metadata"})
 
 
-def unaccounted(pdf: pikepdf.Pdf, shown: str) -> Iterator[Finding]:
+def unshown_content_findings(pdf: pikepdf.Pdf, shown: str) -> Iterator[Finding]:
     """Yield findings for the content in the PDF that no page shows. `shown` is all the visible text of its pages."""
     reported = _reported(pdf)
     pages = {page.obj.objgen for page in pdf.pages}
@@ -47,11 +47,11 @@ def unaccounted(pdf: pikepdf.Pdf, shown: str) -> Iterator[Finding]:
     reported |= objects.below(removed)
     streams = [item for item in pdf.objects if isinstance(item, pikepdf.Stream) and item.objgen not in reported]
     left_over = [item for item in streams if item.objgen not in drawn and _holds_content(item, pdf)]
-    harmless = duplicates(pdf, left_over, drawn)
+    harmless = duplicate_streams(pdf, left_over, drawn)
     undrawn = Counter(_kind(item) for item in left_over if item.objgen not in harmless)
     for kind, count in sorted(undrawn.items()):
         yield Finding(Hidden.UNDRAWN, f"どのページにも表示されない{kind}が残っています（{count}件）")
-    yield from in_pictures(pdf, (item for item in streams if item.objgen in drawn))
+    yield from image_metadata_findings(pdf, (item for item in streams if item.objgen in drawn))
     read = telling.folded(shown)
     names = [name for name in {*_destinations(pdf)} - {*pdf.attachments} if telling.names_something(name, read)]
     if count := len(names) + sum(not telling.is_read(text, read) for text in _strings(pdf, reported)):
@@ -105,7 +105,9 @@ def _strings(pdf: pikepdf.Pdf, reported: set[objects.Number]) -> Iterator[str]:
             if objects.is_dictionary(item):
                 yield from _strings_of(item, "", addresses)
             elif isinstance(item, pikepdf.Array):
-                yield from (text for part in item if _is_own(part) for text in _strings_of(part, "", addresses))
+                yield from (
+                    text for part in item if _is_direct_dictionary(part) for text in _strings_of(part, "", addresses)
+                )
             elif item.objgen not in named:
                 yield from _strings_of(item, "", addresses)
 
@@ -114,7 +116,7 @@ def _is_text(item: Any) -> bool:
     return isinstance(item, pikepdf.String | pikepdf.Array)
 
 
-def _is_own(item: Any) -> bool:
+def _is_direct_dictionary(item: Any) -> bool:
     """Return whether `item` is a direct dictionary. An indirect one is visited separately."""
     return objects.is_dictionary(item) and not item.is_indirect
 
@@ -128,10 +130,10 @@ def _strings_of(item: Any, key: str, addresses: set[str], depth: int = 0) -> Ite
             yield text
     elif isinstance(item, pikepdf.Array) and depth < 8 and not (len(item) and item[0] == "/Indexed"):
         for part in objects.children(item):
-            if _is_text(part) or (_is_own(part) and not item.is_indirect):
+            if _is_text(part) or (_is_direct_dictionary(part) and not item.is_indirect):
                 yield from _strings_of(part, key, addresses, depth + 1)
     elif objects.is_dictionary(item) and item.get("/Type") != "/XRef":
         skipped = _TECHNICAL | set(_REPORTED) | telling.judged_keys(item)
         for name, part in item.items():
-            if name not in skipped and (_is_text(part) or _is_own(part)):
+            if name not in skipped and (_is_text(part) or _is_direct_dictionary(part)):
                 yield from _strings_of(part, name, addresses)

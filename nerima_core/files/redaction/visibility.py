@@ -14,19 +14,19 @@ from PIL import Image, ImageChops
 from nerima_core.files.redaction import rasters
 from nerima_core.files.redaction.canvas import Canvas, Variant
 from nerima_core.files.redaction.findings import Box
-from nerima_core.files.redaction.layers import Overlap, crowded, layers_of, overlaps
-from nerima_core.files.redaction.marks import Mark, MarkKind, Piece, around
+from nerima_core.files.redaction.layers import Overlap, densely_packed_marks, layers_of, overlaps
+from nerima_core.files.redaction.marks import Mark, MarkKind, Piece, bounds_of_pieces
 from nerima_core.files.redaction.rasters import (
     below,
-    busy,
     count,
+    dense_regions,
     differing,
+    dilated,
     edges,
-    narrowed,
+    eroded,
     patches,
     solid,
     spread,
-    widened,
 )
 from nerima_core.files.redaction.shadows import is_decoration
 
@@ -95,17 +95,19 @@ class Visibility:
         painting = self._canvas.painting
         is_in_form = painted[0] not in painting.root.objects["/X0"].segments
         return (
-            not is_in_form and painting.operators <= _PLACING and self._canvas.sheet.holds(around(painted[0].pieces), 2)
+            not is_in_form
+            and painting.operators <= _PLACING
+            and self._canvas.sheet.holds(bounds_of_pieces(painted[0].pieces), 2)
         )
 
     def _layers(self, kind: MarkKind) -> list[list[Mark]]:
         marks = [one for one in self._marks if one.kind is kind]
         if kind is MarkKind.PLAIN:
-            return [layer] if (layer := crowded(marks)) else []
+            return [layer] if (layer := densely_packed_marks(marks)) else []
         self.overlaps[kind] = list(overlaps(marks, self._canvas.box))
         layers = layers_of(marks, self.overlaps[kind], _OVERLAP[kind])
         if rest := [piece for layer in layers[_MOST_LAYERS:] for mark in layer for piece in mark.pieces]:
-            self.unclear.append(around(rest))
+            self.unclear.append(bounds_of_pieces(rest))
         return layers[:_MOST_LAYERS]
 
     def _judge(self) -> None:
@@ -133,7 +135,7 @@ class Visibility:
         strokes = below(alone, 128)
         self._writing.append((strokes, layer))
         unchanged = ImageChops.subtract(strokes, differing(self.page, without))
-        hidden = _apart(strokes, unchanged)
+        hidden = _hidden_strokes(strokes, unchanged)
         letters = [piece for mark in layer for piece in mark.pieces]
         lost = {one for one in letters if self._is_lost(one, strokes, unchanged, hidden)}
         self.letters |= self._lost_without_contours(layer, lost, strokes)
@@ -156,7 +158,7 @@ class Visibility:
         absent = {mark: mark.absent for mark in layer}
         page, without = self._canvas.draw([Variant(contours), Variant(contours | absent)])
         unchanged = ImageChops.subtract(strokes, differing(page, without))
-        hidden = _apart(strokes, unchanged)
+        hidden = _hidden_strokes(strokes, unchanged)
         return {letter for letter in lost if self._is_lost(letter, strokes, unchanged, hidden)}
 
     def _is_lost(self, letter: Piece, strokes: Image.Image, unchanged: Image.Image, hidden: Image.Image | None) -> bool:
@@ -175,22 +177,22 @@ class Visibility:
         """
         is_outline = layer[0].kind is MarkKind.OUTLINE
         if is_outline:
-            self._writing.append((widened(below(alone, 128), 1), ()))
+            self._writing.append((dilated(below(alone, 128), 1), ()))
         contours = edges(alone)
-        seen = widened(differing(self.page.point(_LIGHTNESS), without.point(_LIGHTNESS), _PALEST), 2)
+        seen = dilated(differing(self.page.point(_LIGHTNESS), without.point(_LIGHTNESS), _PALEST), 2)
         self._note_trace(ImageChops.subtract(contours, seen), without)
         if is_outline:
             # A chart's slice is visible in a tint too pale for a letter's strokes.
-            seen = ImageChops.lighter(seen, widened(solid(differing(self.page, without, _TINT)), 3))
+            seen = ImageChops.lighter(seen, dilated(solid(differing(self.page, without, _TINT)), 3))
             # A box and the letters under it may be one path.
-            seen = ImageChops.subtract(seen, narrowed(self.black, 4))
+            seen = ImageChops.subtract(seen, eroded(self.black, 4))
         hidden = ImageChops.subtract(contours, seen)
         pieces = [piece for mark in layer for piece in mark.pieces]
         if outside := [one for one in pieces if not self._canvas.box.shared(one.box)]:
-            self.drawings.append(around(outside))
+            self.drawings.append(bounds_of_pieces(outside))
         if hidden.getbbox() is None:
             return
-        lost = busy(hidden) if is_outline else busy(hidden, _CODE)
+        lost = dense_regions(hidden) if is_outline else dense_regions(hidden, _CODE)
         for piece in (one for one in pieces if is_outline and not one.is_line):
             place = self._canvas.place(piece.box.grown(1))
             share = _WHOLLY if piece.is_polygon else _HALF if piece.box.longest <= _LARGE else _MOSTLY
@@ -199,13 +201,13 @@ class Visibility:
         for place, _ in patches(ImageChops.darker(hidden, self.black), 8) if is_outline else ():
             if count(hidden.crop(place)) >= 2 * _FEW:  # under a black box, a part of a drawing is enough
                 lost.paste(255, place)
-        self.drawings += [self._canvas.box_at(place) for place, _ in patches(widened(lost, 6))]
+        self.drawings += [self._canvas.box_at(place) for place, _ in patches(dilated(lost, 6))]
 
     def _stencils(self, layer: Sequence[Mark], without: Image.Image, alone: Image.Image) -> None:
         ink = below(alone, 192)
         self._writing.append((ink, ()))
-        if hidden := _apart(ink, ImageChops.subtract(ink, differing(self.page, without))):
-            self.images += self._clusters(ImageChops.subtract(hidden, widened(solid(ink), 1)))
+        if hidden := _hidden_strokes(ink, ImageChops.subtract(ink, differing(self.page, without))):
+            self.images += self._clusters(ImageChops.subtract(hidden, dilated(solid(ink), 1)))
             self._note_trace(hidden, without)
 
     def _note_trace(self, hidden: Image.Image, without: Image.Image) -> None:
@@ -213,7 +215,7 @@ class Visibility:
 
     def _clusters(self, hidden: Image.Image) -> Iterator[Box]:
         """Yield the box of each cluster in the mask `hidden` that has at least as many pixels as a small letter."""
-        for place, _ in patches(widened(hidden, 3)):
+        for place, _ in patches(dilated(hidden, 3)):
             if count(hidden.crop(place)) >= _FEW:
                 yield self._canvas.box_at(place)
 
@@ -238,7 +240,7 @@ class Visibility:
         area = below(bare, 128)
         hidden = ImageChops.darker(area, below(effect, max(rasters.CONTRAST, spread(effect) // 3)))
         masked = {one: one.unmasked for one in layer if one.unmasked}
-        if not masked and narrowed(hidden, 1).getbbox() is None:
+        if not masked and eroded(hidden, 1).getbbox() is None:
             return
         self.traces.append(ImageChops.darker(hidden, rasters.at_least(effect, 1)))
         hidden = ImageChops.subtract(hidden, self._thin_writing)
@@ -248,24 +250,26 @@ class Visibility:
         # A close hatching covers like a box.
         hatched = rasters.at_least(hidden.reduce(8), 160).resize(hidden.size, Image.Resampling.NEAREST)
         found = list(
-            patches(ImageChops.lighter(hidden, ImageChops.subtract(hatched, widened(solid(hidden, 1), 7))), share=1)
+            patches(ImageChops.lighter(hidden, ImageChops.subtract(hatched, dilated(solid(hidden, 1), 7))), share=1)
         )
         found = [one for one in found if self._canvas.box_at(one[0]).area >= _SMALLEST]
-        if not (found or masked or narrowed(beyond, 1).getbbox()):
+        if not (found or masked or eroded(beyond, 1).getbbox()):
             return
         whole = Variant({**_alone(layer).replaced, **masked}, is_bare=True)
         stored = self._canvas.draw([_alone(layer), *([whole] if masked else [])])
-        yield from (self._canvas.box_at(part[0]) for part in found if self._holds_something(stored, area, *part))
+        yield from (self._canvas.box_at(part[0]) for part in found if self._has_hidden_content(stored, area, *part))
         # Beyond the sheet a straightened scan has blank paper and the shadow of its edge.
-        paper = ImageChops.darker(rasters.at_least(stored[-1], _PAPER), narrowed(beyond, 1))
-        lost = ImageChops.darker(edges(stored[-1], _INK), widened(paper, 1))
+        paper = ImageChops.darker(rasters.at_least(stored[-1], _PAPER), eroded(beyond, 1))
+        lost = ImageChops.darker(edges(stored[-1], _INK), dilated(paper, 1))
         if masked:
             # Poppler leaves a pale fringe of what a colour key removes.
             is_keyed = any(isinstance(one.image.get("/Mask"), pikepdf.Array) for one in masked)
             contrast = 2 * _INK if is_keyed else rasters.CONTRAST
-            shown = widened(edges(stored[0], contrast), 6)
+            shown = dilated(edges(stored[0], contrast), 6)
             lost = ImageChops.lighter(lost, ImageChops.subtract(edges(stored[-1], contrast), shown))
-        yield from (self._canvas.box_at(place) for place, _ in patches(widened(busy(lost, rasters.WRITTEN), 6)))
+        yield from (
+            self._canvas.box_at(place) for place, _ in patches(dilated(dense_regions(lost, rasters.WRITTEN), 6))
+        )
 
     @cached_property
     def _thin_writing(self) -> Image.Image:
@@ -283,7 +287,7 @@ class Visibility:
             thin = ImageChops.lighter(thin, ImageChops.subtract(strokes, wide))
         return thin
 
-    def _holds_something(
+    def _has_hidden_content(
         self, stored: Sequence[Image.Image], area: Image.Image, place: rasters.Place, patch: Image.Image
     ) -> bool:
         """Return whether a hidden part of an image has content: it is neither blank nor a copy of what the page shows
@@ -291,23 +295,23 @@ class Visibility:
         """
         framed = Image.new("L", (patch.width + 2, patch.height + 2))
         framed.paste(patch, (1, 1))
-        inner = next((one for reach in (2, 1) if (one := narrowed(framed, reach)).getbbox()), framed)
+        inner = next((one for reach in (2, 1) if (one := eroded(framed, reach)).getbbox()), framed)
         inner = inner.crop((1, 1, patch.width + 1, patch.height + 1))
         # An image that is blank all over may be one that poppler could not decode, unless it is a black cover or
         # the background of a mixed-raster scan.
         is_mixed = any(one.kind is MarkKind.STENCIL or one.unmasked for one in self._marks)
-        if not is_mixed and spread(stored[0], narrowed(area, 2)) < _FLAT and below(stored[0], _BLACK).getbbox() is None:
+        if not is_mixed and spread(stored[0], eroded(area, 2)) < _FLAT and below(stored[0], _BLACK).getbbox() is None:
             return True
         shown = self.page.crop(place)
         for picture in stored:
             part = picture.crop(place)
-            rest = _beside_rules(picture, place, inner)
+            rest = _without_ruled_lines(picture, place, inner)
             if spread(part, rest) >= _FLAT and ImageChops.darker(differing(part, shown, _FLAT), rest).getbbox():
                 return True
         return False
 
 
-def _beside_rules(picture: Image.Image, place: rasters.Place, hidden: Image.Image) -> Image.Image:
+def _without_ruled_lines(picture: Image.Image, place: rasters.Place, hidden: Image.Image) -> Image.Image:
     """Return the mask `hidden` without a few thin lines of the image that extend beyond it on both sides.
 
     A table's lines do so in a call-out's flattened shadow.
@@ -320,18 +324,18 @@ def _beside_rules(picture: Image.Image, place: rasters.Place, hidden: Image.Imag
     ):
         ink = below(picture.crop(wider), _PAPER).resize(size, Image.Resampling.BOX)
         lines = rasters.at_least(ink, 255).resize(hidden.size, Image.Resampling.NEAREST)
-        rest = ImageChops.subtract(rest, widened(ImageChops.subtract(lines, solid(lines, 2)), 1))
+        rest = ImageChops.subtract(rest, dilated(ImageChops.subtract(lines, solid(lines, 2)), 1))
     return rest if count(rest) >= _UNRULED * count(hidden) else hidden
 
 
-def _apart(strokes: Image.Image, unchanged: Image.Image) -> Image.Image | None:
+def _hidden_strokes(strokes: Image.Image, unchanged: Image.Image) -> Image.Image | None:
     """Return a mask of the hidden strokes: the `unchanged` ones that are not right beside a visible stroke.
 
     That leaves out a letter's shadow. Return None if all the strokes are visible.
     """
     if unchanged.getbbox() is None:
         return None
-    return ImageChops.subtract(strokes, widened(ImageChops.subtract(strokes, unchanged), 1))
+    return ImageChops.subtract(strokes, dilated(ImageChops.subtract(strokes, unchanged), 1))
 
 
 def _as_boxes(images: Sequence[Mark]) -> list[Variant]:

@@ -12,7 +12,7 @@ from nerima_core.files.redaction_engine.patterns import (
     NUMERAL,
     POSTAL_CODE,
     Span,
-    in_figures,
+    kanji_to_digits,
 )
 
 _PREFECTURE = re.compile(
@@ -73,7 +73,7 @@ def addresses(text: str, lexicon: Lexicon) -> Iterator[Span]:
     for numbers in _NUMBERS.finditer(text):
         if numbers.start() < end or numbers.start() in dates:
             continue
-        start = _beginning(text, numbers.start(), end, named | in_kana)
+        start = _place_start(text, numbers.start(), end, named | in_kana)
         if _is_address(
             numbers, text[start : numbers.start()].strip(), not named.isdisjoint(range(start, numbers.end()))
         ):
@@ -89,10 +89,10 @@ def plain(address: str) -> str:
     and hyphens.
     """
     address = _PREFECTURE.sub("", POSTAL_CODE.sub("", address, count=1) or address)
-    return re.sub(r"(?<=\d)(?:丁目|番地の?|番|号室?|[のー])", "-", in_figures(address)).strip("-〒")
+    return re.sub(r"(?<=\d)(?:丁目|番地の?|番|号室?|[のー])", "-", kanji_to_digits(address)).strip("-〒")
 
 
-def _beginning(text: str, numbers: int, limit: int, named: set[int]) -> int:
+def _place_start(text: str, numbers: int, limit: int, named: set[int]) -> int:
     """Return the index at which the place name before an address's numbers begins."""
     start = numbers
     while start > max(limit, numbers - 40):

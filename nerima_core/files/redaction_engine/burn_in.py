@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Literal, NamedTuple
 from nerima_core.common import progress
 from nerima_core.files.errors import FileRefused
 from nerima_core.files.redaction_engine.geometry import Box, Size, turned, unturned
-from nerima_core.files.redaction_engine.originals import from_source
+from nerima_core.files.redaction_engine.originals import run_on_original
 
 if TYPE_CHECKING:
     from PIL import Image
@@ -38,7 +38,7 @@ class Sheet(NamedTuple):
     touched: Sequence[tuple[Box, Box]] = ()  # characters that the boxes cover in part, and where their own ink is
 
 
-class Compared(NamedTuple):
+class PageComparison(NamedTuple):
     """The result of comparing a redacted page with its original.
 
     `tone` is the colour mode used, `black` the areas where nothing can be read, and `faults` the (kind, box, text) of
@@ -59,7 +59,7 @@ class NotBlack(FileRefused):
     )
 
 
-def burn(sheets: Sequence[Sheet], note: Callable[[Compared], object] = lambda compared: None) -> bytes:
+def burn(sheets: Sequence[Sheet], note: Callable[[PageComparison], object] = lambda compared: None) -> bytes:
     """Return the redacted copy as PDF bytes, which are always the same for the same sheets.
 
     `note` is called with each page's comparison with its original. Raises FileRefused.
@@ -73,19 +73,19 @@ def burn(sheets: Sequence[Sheet], note: Callable[[Compared], object] = lambda co
     return out.getvalue()
 
 
-def _pages(sheets: Sequence[Sheet], note: Callable[[Compared], object]) -> Iterator[tuple[bytes, Size]]:
+def _pages(sheets: Sequence[Sheet], note: Callable[[PageComparison], object]) -> Iterator[tuple[bytes, Size]]:
     done = 0
     for content, group in groupby(sheets, lambda sheet: sheet.content):
         own = list(group)
         work = partial(_burnt, sheets=own)
-        for page, size, compared in from_source(content(), work, count=len(own), seconds=_SECONDS):
+        for page, size, compared in run_on_original(content(), work, count=len(own), seconds=_SECONDS):
             done += 1
             progress.report(done, len(sheets))
             note(compared)
             yield page, size
 
 
-def _burnt(source: PageSource, sheets: Sequence[Sheet]) -> Iterator[tuple[bytes, Size, Compared]]:
+def _burnt(source: PageSource, sheets: Sequence[Sheet]) -> Iterator[tuple[bytes, Size, PageComparison]]:
     from nerima_core.files.redaction_engine.hidden_content import Undrawn
     from nerima_core.files.redaction_engine.sources import PdfSource, turn_picture
 
@@ -113,7 +113,7 @@ def _drawn(source: PageSource, sheets: Sequence[Sheet]) -> Iterator[Image.Image]
             yield from source.draw([sheet.number for sheet, _ in group], DPI, colour=colour)
 
 
-def _blackened(page: Image.Image, sheet: Sheet, size: Size) -> tuple[bytes, Compared]:
+def _blackened(page: Image.Image, sheet: Sheet, size: Size) -> tuple[bytes, PageComparison]:
     """Paint the redaction boxes onto `page` in place, and return the encoded image and its comparison with `page`.
 
     The comparison decodes the very bytes that go into the copy. Raises NotBlack.
@@ -123,7 +123,7 @@ def _blackened(page: Image.Image, sheet: Sheet, size: Size) -> tuple[bytes, Comp
     from nerima_core.files.redaction_engine.comparison import is_blank, losses
     from nerima_core.files.redaction_engine.picture_pdf import as_g4, as_jpeg
 
-    places = [_dots(box, sheet, size, page.size) for box in sheet.boxes]
+    places = [_pixel_rectangle(box, sheet, size, page.size) for box in sheet.boxes]
     for place in places:
         page.paste("black", place)
     picture = page if sheet.tone == "colour" or page.mode == "L" else page.convert("L")
@@ -141,12 +141,12 @@ def _blackened(page: Image.Image, sheet: Sheet, size: Size) -> tuple[bytes, Comp
             (kind, unturned(Box(*place).scaled(1 / dots, 1 / dots), size, sheet.turn).within(size), "")
             for kind, place in losses(page, decoded)
         ]
-        return content, Compared(
+        return content, PageComparison(
             sheet.tone, [*sheet.boxes, *(box for box, ink in sheet.touched if is_gone(ink))], faults
         )
 
 
-def _dots(box: Box, sheet: Sheet, size: Size, sides: tuple[int, int]) -> tuple[int, int, int, int]:
+def _pixel_rectangle(box: Box, sheet: Sheet, size: Size, sides: tuple[int, int]) -> tuple[int, int, int, int]:
     """Return the pixel rectangle to paint black for a box. Raises NotBlack if the box is off the page.
 
     It is one pixel larger, because the image's size is rounded, and for JPEG it is extended to whole blocks.

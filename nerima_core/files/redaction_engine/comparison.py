@@ -5,7 +5,7 @@ from functools import reduce
 
 from PIL import Image, ImageChops, ImageFilter
 
-from nerima_core.files.redaction.rasters import CONTRAST, Place, at_least, below, narrowed, patches, solid
+from nerima_core.files.redaction.rasters import CONTRAST, Place, at_least, below, eroded, patches, solid
 
 _STEP = 3  # page pixels per comparison pixel; at 100 dpi a scanner's noise has averaged out
 _GROUND = ImageFilter.BoxBlur(3)
@@ -35,7 +35,7 @@ def losses(original: Image.Image, copy: Image.Image) -> Iterator[tuple[str, Plac
     black = solid(at_least(black.reduce(2), 255), 1).reduce(_CELL // 2)
     # Find letters lost on a background that was dark already. The edge of a black area counts as ink, so only its
     # inside is judged.
-    drowned = ImageChops.darker(narrowed(below(copy.reduce(_CELL), 1), 1), at_least(ink.reduce(_CELL), CONTRAST // 2))
+    drowned = ImageChops.darker(eroded(below(copy.reduce(_CELL), 1), 1), at_least(ink.reduce(_CELL), CONTRAST // 2))
     black = ImageChops.lighter(black, drowned)
     for place, _ in patches(at_least(ImageChops.lighter(lost, black).filter(_NEAR), 255 * _SPECK), 2):
         left, top, right, bottom = (side * _CELL * _STEP for side in place)

@@ -44,7 +44,7 @@ class Box(NamedTuple):
         """Return whether the point (x, y) lies inside the box or on its edge."""
         return self.left <= x <= self.right and self.top <= y <= self.bottom
 
-    def meets(self, other: Box) -> bool:
+    def overlaps_box(self, other: Box) -> bool:
         """Return whether this box overlaps `other`."""
         return (
             self.left < other.right and other.left < self.right and self.top < other.bottom and other.top < self.bottom

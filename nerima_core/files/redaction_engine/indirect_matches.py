@@ -9,8 +9,8 @@ import jaconv
 from nerima_core.files.redaction_engine import addresses, name_parts, names, patterns
 from nerima_core.files.redaction_engine.characters import comparable, folded
 from nerima_core.files.redaction_engine.layout import Layout, Passage
-from nerima_core.files.redaction_engine.lexicon import NAMES, PLACE, SURNAME, UNVOICED, Lexicon, sounds
-from nerima_core.files.redaction_engine.patterns import DATE, HIRAGANA, KANJI, KATAKANA, NUMERAL, Span, in_figures
+from nerima_core.files.redaction_engine.lexicon import NAMES, PLACE, SURNAME, UNVOICED, Lexicon, reading_pattern
+from nerima_core.files.redaction_engine.patterns import DATE, HIRAGANA, KANJI, KATAKANA, NUMERAL, Span, kanji_to_digits
 from nerima_core.files.redaction_engine.word_search import Hit, hit_at
 
 _ROMAJI = r"\b(?!(?:to|re|no|date|name)\b)(?:[b-dfghjkmnprstwyz]{0,3}[aiueoōūôû]){1,8}[nh]?\b"
@@ -39,10 +39,12 @@ class Mentions:
         self._names = {folded(name) for word in spaced for name in self._names_in(word)}
         words, own = {*map(folded, words)}, {*map(folded, own)}
         self.own = own
-        self._values = {value for word in words for (start, end), value in _values(word) if end - start > len(word) - 5}
+        self._values = {
+            value for word in words for (start, end), value in _dates_and_numbers(word) if end - start > len(word) - 5
+        }
         self._homes = {home for word in words for _, home in self._addresses(word)}
         self._own_homes = {home for one in own for _, home in self._addresses(one)}
-        cuts = [name_parts.cuts(name, lexicon) for name in self._names]
+        cuts = [name_parts.name_splits(name, lexicon) for name in self._names]
         people = [one for likely, _ in cuts for one in likely]
         whole = (name for name in self._names if lexicon.kinds(name) & NAMES or len(name) == 1 or name not in words)
         people += [(name,) for name in whole]
@@ -51,9 +53,9 @@ class Mentions:
         self._wanted = self._halves | possible
         self._doubtful = {half for half in possible if len(half) == 1 or not lexicon or lexicon.kinds(half)}
         self._doubtful -= {one for one in possible if one.isascii()}  # the dictionary has SMITH as a word
-        ways = {sounds(half).pattern for half in self._halves}
+        ways = {reading_pattern(half).pattern for half in self._halves}
         readings = {*map(_sound, kana)} - {*map(_sound, own)}
-        for surname, given in (map(sounds, one) for one in people if len(one) == 2):
+        for surname, given in (map(reading_pattern, one) for one in people if len(one) == 2):
             rests = (one[head.end() :] for one in readings if (head := surname.match(one)))
             rare = [re.escape(rest) for rest in rests if rest[1:] and not given.fullmatch(rest)]
             for way in (given.pattern, *rare):
@@ -71,7 +73,9 @@ class Mentions:
             found.update(places for one in spaced for places in self._parts(one, parts))
             longer = [part for part in parts if len(part) > 1]
             found.update(places for one in (*layout.spread, *layout.upright) for places in self._parts(one, longer))
-            broken = (places for one in (layout.whole, *layout.overleaf) for places in self._parts(one, longer))
+            broken = (
+                places for one in (layout.whole, *layout.page_break_passages) for places in self._parts(one, longer)
+            )
             found.update(places for places in broken if places and _first_piece(layout, places) not in longer)
         return [hit_at(layout.page, places) for places in sorted(found)]
 
@@ -84,7 +88,9 @@ class Mentions:
         taken = {at for span in addresses.addresses(word, lexicon) for at in range(*span)}
         spans = [(a, b) for a, b in names.names(word, lexicon) if a not in taken]
         for start, end in spans:
-            if not _is_inside((start, end), spans) and not names.is_in_title(word, start, end, lexicon):
+            if not _is_inside((start, end), spans) and not names.is_in_organization_or_law_name(
+                word, start, end, lexicon
+            ):
                 yield word[start:end]
         if names.is_name_shaped(word) and not any(names.is_addressed(word, end) for _, end in spans):
             yield word
@@ -110,7 +116,7 @@ class Mentions:
         return (passage.at(*span) for span in spans if not _is_inside(span, spans))
 
     def _respelt(self, text: str) -> Iterator[Span]:
-        yield from (span for span, value in _values(text) if value in self._values)
+        yield from (span for span, value in _dates_and_numbers(text) if value in self._values)
         if near := [one for one in self._homes if one[0] in text]:
             for span, home in self._addresses(text):
                 is_own = any(one[: len(home)] == home for one in self._own_homes)
@@ -132,9 +138,9 @@ class Mentions:
         for word in _IN_ROMAJI.finditer(re.sub(r"[^ -ſ]|\d", "/", text).replace("_", ".")):
             if not re.fullmatch("[a-z]+|..", word[0]) and any(map(self._latin.fullmatch, _latin_sounds(word[0]))):
                 yield word.span()
-        spans = [one.span() for one in _IN_KATAKANA.finditer(text) if self._is_one(one[0])]
+        spans = [one.span() for one in _IN_KATAKANA.finditer(text) if self._sounds_like_withheld_name(one[0])]
         sure = [(0, len(text)), *(one.span() for one in _KANA_AS_NAME.finditer(text))]  # or alone in its cell
-        sure = [(a, b) for a, b in sure if b - a > 1 and self._is_one(text[a:b])]
+        sure = [(a, b) for a, b in sure if b - a > 1 and self._sounds_like_withheld_name(text[a:b])]
         if not (spans or sure or _IN_HIRAGANA.search(text)):  # avoids a dictionary lookup for most passages
             return
         # A name that is also an ordinary word, such as モリ, counts only if its sentence uses it as a name.
@@ -142,17 +148,21 @@ class Mentions:
         spans += [*sure, *names.names(text, self._lexicon)]
         for start, end in spans:
             is_part = _is_inside((start, end), spans) and not text.startswith("より", end)  # of another's name
-            if self._is_one(text[start:end]) and not is_part and not names.is_in_title(text, start, end, self._lexicon):
+            if (
+                self._sounds_like_withheld_name(text[start:end])
+                and not is_part
+                and not names.is_in_organization_or_law_name(text, start, end, self._lexicon)
+            ):
                 yield start, end
 
-    def _is_one(self, word: str) -> bool:
+    def _sounds_like_withheld_name(self, word: str) -> bool:
         return bool(self._sound.fullmatch(_sound(word)))
 
 
 def _own_parts(name: str, lexicon: Lexicon) -> list[str]:
     """Return the normalized name and its parts, split at its spaces or, if it has none, by the dictionary."""
     typed = [folded(part) for part in name.split()]
-    likely = name_parts.cuts(typed[0], lexicon)[0] if len(typed) == 1 else []
+    likely = name_parts.name_splits(typed[0], lexicon)[0] if len(typed) == 1 else []
     return [folded(name), *typed, *(part for cut in likely for part in cut)]
 
 
@@ -168,13 +178,13 @@ def _is_inside(span: Span, others: Iterable[Span]) -> bool:
     return any(other != span and other[0] <= span[0] and span[1] <= other[1] for other in others)
 
 
-def _values(text: str) -> Iterator[tuple[Span, object]]:
+def _dates_and_numbers(text: str) -> Iterator[tuple[Span, object]]:
     """Yield (span, normalized value) for each date and each long number, such as a phone number, in the text."""
     for date in DATE.finditer(text):
         if not date[0].endswith("月"):
-            yield date.span(), (patterns.year_of(date), *map(int, re.findall(r"\d+", in_figures(date[0]))[-2:]))
+            yield date.span(), (patterns.year_of(date), *map(int, re.findall(r"\d+", kanji_to_digits(date[0]))[-2:]))
     for start, end in (*patterns.phones(text), *(one.span() for one in _NUMBER.finditer(text))):
-        yield (start, end), re.sub(r"\D", "", in_figures(text[start:end]))
+        yield (start, end), re.sub(r"\D", "", kanji_to_digits(text[start:end]))
 
 
 def _sound(kana: str) -> str:

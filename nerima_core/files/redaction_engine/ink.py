@@ -62,14 +62,14 @@ class Ink:
         large = {box for box in read | self._seals if min(box.width, box.height) >= _SMALLEST_SEAL}
         strays = {box for box in large if not self._is_in_heading(box, certain)}
         left = [one for one in self._pieces if one.box not in read or one.box in strays]
-        shapes = {one.box: self._inside(one) for one in left if _is_shape(one)}
+        shapes = {one.box: self._count_ink_inside(one) for one in left if _could_be_writing(one)}
         shapes |= dict.fromkeys(self._seals & strays, _WRITTEN)
         misread = [box for box in characters if any(box.holds(*stray.middle) for stray in strays)]
         rest = [*(one.box for one in left), *(box for box in read if any(one.holds(*box.middle) for one in misread))]
         return [
-            bounding_box([place, *filter(place.grown(_REACH / 2).meets, rest)]).grown(_MARGIN)
-            for place in _joined(shapes)
-            if sum(inside for box, inside in shapes.items() if box.meets(place)) >= _WRITTEN
+            bounding_box([place, *filter(place.grown(_REACH / 2).overlaps_box, rest)]).grown(_MARGIN)
+            for place in _merge_nearby(shapes)
+            if sum(inside for box, inside in shapes.items() if box.overlaps_box(place)) >= _WRITTEN
         ]
 
     def _is_in_heading(self, box: Box, characters: Sequence[Box]) -> bool:
@@ -82,12 +82,12 @@ class Ink:
             Box(box.left - 2 * size, y, box.right + 2 * size, y),
             Box(x, box.top - size / 2, x, box.bottom + size / 2),
         )
-        near = [one for one in characters if any(map(one.meets, line))]
-        beside = [one for one in near if not one.meets(box.grown(-_SPECK))]
+        near = [one for one in characters if any(map(one.overlaps_box, line))]
+        beside = [one for one in near if not one.overlaps_box(box.grown(-_SPECK))]
         sizes = (min(cv2.boundingRect(self._ink[_part(one)])[2:]) for one in beside)
         return len(beside) < len(near) and max(sizes, default=0) > 0.75 * size
 
-    def _inside(self, piece: _Piece) -> int:
+    def _count_ink_inside(self, piece: _Piece) -> int:
         """Count the ink pixels inside the piece's outline. There are none in ○, □, an arc or a frame's corner."""
         is_large = max(piece.box.width, piece.box.height) > _STRAIGHT  # a frame may be bold
         hull, rim = _outline(piece, cv2.FILLED), _outline(piece, 2 * (_SPECK if is_large else _RIM))
@@ -100,7 +100,7 @@ class Ink:
             return False
         outline = _outline(piece, 1)
         is_closed = cv2.bitwise_and(outline, cv2.dilate(piece.dots, _square(3))).sum() > 0.75 * outline.sum()
-        return bool(is_closed) and self._inside(piece) > 0.1 * short * long
+        return bool(is_closed) and self._count_ink_inside(piece) > 0.1 * short * long
 
 
 def _rules(ink: MatLike) -> MatLike:
@@ -137,7 +137,7 @@ def _outline(piece: _Piece, width: int) -> MatLike:
     return cv2.drawContours(np.zeros_like(piece.dots), [hull], 0, (1,), width)
 
 
-def _is_shape(piece: _Piece) -> bool:
+def _could_be_writing(piece: _Piece) -> bool:
     """Return whether the piece could be writing: not a straight line, a blot, or a small cross of dashed lines."""
     dots = cv2.findNonZero(piece.dots)
     across = 2 * cv2.minEnclosingCircle(dots)[1]
@@ -147,11 +147,11 @@ def _is_shape(piece: _Piece) -> bool:
     return min(cv2.minAreaRect(dots)[1]) > _SPECK and not is_cross and not is_blot
 
 
-def _joined(boxes: Iterable[Box]) -> list[Box]:
+def _merge_nearby(boxes: Iterable[Box]) -> list[Box]:
     """Merge the boxes that lie close to each other into their bounding boxes."""
     places: list[Box] = []
     for box in boxes:
-        while near := [one for one in places if one.meets(box.grown(_REACH))]:
+        while near := [one for one in places if one.overlaps_box(box.grown(_REACH))]:
             places, box = [one for one in places if one not in near], bounding_box([box, *near])
         places.append(box)
     return places

@@ -125,7 +125,7 @@ class Layout:
         return self.passage([cell for cell in self.cells if cell not in self.ruby])
 
     @cached_property
-    def overleaf(self) -> list[Passage]:
+    def page_break_passages(self) -> list[Passage]:
         """Passages that join the page's first and last cells to lines of the previous and next page.
 
         The letters from the other page have no entries in `places`.
@@ -155,7 +155,7 @@ class Layout:
             # 270 is vertical writing, or a page on its side
             for turn in ((0, 180) if main == 270 else ((main + 270) % 360,))
             for row in _rows([Cell([at], [turned(box, Size(0, 0), turn)], turn) for at, box in loose], self.page)
-            for cells in _stretches(row)
+            for cells in _split_at_wide_gaps(row)
         ]
 
     @cached_property
@@ -164,7 +164,7 @@ class Layout:
         letters included.
         """
         found = []
-        for cells in (some for cell in self.cells if cell is cell.row[0] for some in _stretches(cell.row)):
+        for cells in (some for cell in self.cells if cell is cell.row[0] for some in _split_at_wide_gaps(cell.row)):
             line = Cell([at for one in cells for at in one.places], [box for one in cells for box in one.boxes], 0)
             text = self.passage([line], has_every_gap=len(line.places) < _PROSE)
             for word in _SPACED.finditer(text.text):
@@ -242,12 +242,12 @@ class Layout:
 
     def _continuation(self, cell: Cell) -> Cell | None:
         """Return the cell below in which this cell's text seems to continue after a line wrap, or None."""
-        following, length = _under(cell, self.ruby), len(cell.places)
+        following, length = _cell_below(cell, self.ruby), len(cell.places)
         if not following or cell in self.ruby or length < 2 or self.page.characters[cell.places[-1]].text == "。":
             return None
         is_prose = length >= _PROSE
         # a ruled line ends the text, except for prose on lined paper
-        if _is_parted(self.page, cell.places[0], following.places[0]):
+        if _has_rule_between(self.page, cell.places[0], following.places[0]):
             return following if is_prose and len(cell.row) == len(following.row) == 1 else None
         # a Latin word wraps as a whole, so the line may end early
         is_word = self.page.characters[following.places[0]].text.isascii()
@@ -267,13 +267,13 @@ def in_reading_order(page: PageText) -> PageText:
     )
 
 
-def _stretches(row: Sequence[Cell]) -> Iterator[Sequence[Cell]]:
+def _split_at_wide_gaps(row: Sequence[Cell]) -> Iterator[Sequence[Cell]]:
     """Split the row at the gaps that are too wide to lie inside a letter-spaced word."""
     cuts = [at for at, (a, b) in enumerate(pairwise(row), 1) if b.box.left - a.box.right > _SPREAD * a.em]
     return (row[start:end] for start, end in pairwise([0, *cuts, len(row)]))
 
 
-def _under(cell: Cell, ruby: set[Cell]) -> Cell | None:
+def _cell_below(cell: Cell, ruby: set[Cell]) -> Cell | None:
     box, em = cell.box, cell.em
     for row in cell.next_lines():
         lines = (one for one in row if one not in ruby)
@@ -282,7 +282,7 @@ def _under(cell: Cell, ruby: set[Cell]) -> Cell | None:
     return None
 
 
-def _is_parted(page: PageText, one: int, other: int) -> bool:
+def _has_rule_between(page: PageText, one: int, other: int) -> bool:
     ends = page.characters[one].box.middle, page.characters[other].box.middle
     return any(rule.parts(*ends) for rule in page.rules)
 
@@ -312,7 +312,7 @@ def cells_of(page: PageText) -> list[Cell]:
         if turn is None and _in_line_with(page, run[0], crossing):
             own = min(_in_line_with(page, run[0], directed))[1]
         by_turn[own].append(Cell(run, [turned(characters[place].box, Size(0, 0), own) for place in run], own))
-    return [cell for turn in order for row in _rows(_levelled(by_turn[turn]), page) for cell in row]
+    return [cell for turn in order for row in _rows(_deskewed(by_turn[turn]), page) for cell in row]
 
 
 def _in_line_with(page: PageText, place: int, runs: Sequence[tuple[list[int], int]]) -> list[tuple[float, int]]:
@@ -321,10 +321,10 @@ def _in_line_with(page: PageText, place: int, runs: Sequence[tuple[list[int], in
     reach = box.grown(_APART * max(box.width, box.height))
     near = []
     for end, turn in ((end, turn) for run, turn in runs for end in (run[0], run[-1])):
-        if page.characters[end].box.meets(reach):
+        if page.characters[end].box.overlaps_box(reach):
             own, other = (turned(page.characters[at].box, Size(0, 0), turn) for at in (place, end))
             along, across = (abs(a - b) for a, b in zip(own.middle, other.middle, strict=True))
-            if across < 0.3 * other.height and not _is_parted(page, place, end):
+            if across < 0.3 * other.height and not _has_rule_between(page, place, end):
                 near.append((along, turn))
     return near
 
@@ -335,7 +335,7 @@ def _turn(first: Box, last: Box) -> int:
     return (0 if x >= 0 else 180) if abs(x) >= abs(y) else (270 if y > 0 else 90)
 
 
-def _levelled(runs: list[Cell]) -> list[Cell]:
+def _deskewed(runs: list[Cell]) -> list[Cell]:
     """Return copies of the cells with their boxes corrected for the skew of a scan."""
     ends = [(run.boxes[0].middle, run.boxes[-1].middle) for run in runs if run.box.width > 5 * run.em]
     slopes = [(y1 - y0) / (x1 - x0) for (x0, y0), (x1, y1) in ends if x1 > x0]
@@ -369,7 +369,11 @@ def _cells(runs: list[Cell], page: PageText) -> list[Cell]:
         for place, box in zip(run.places, run.boxes, strict=True):
             gap = (box.left - cells[-1].boxes[-1].right) / run.em if cells else _APART
             last = cells[-1].places[-1] if cells else place
-            if not -2 < gap < _APART or (gap > 0 and _is_parted(page, last, place)) or _is_ruby(page, last, place):
+            if (
+                not -2 < gap < _APART
+                or (gap > 0 and _has_rule_between(page, last, place))
+                or _is_ruby(page, last, place)
+            ):
                 cells.append(Cell([], [], run.turn))
             cells[-1].places.append(place)
             cells[-1].boxes.append(box)

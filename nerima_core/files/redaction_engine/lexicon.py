@@ -89,7 +89,7 @@ class Lexicon:
 
 
 @lru_cache(maxsize=4000)
-def sounds(word: str) -> re.Pattern[str]:
+def reading_pattern(word: str) -> re.Pattern[str]:
     """Return a regex that matches the word's katakana readings, with voicing removed.
 
     Readings are also built piece by piece, because the dictionary lacks many surnames.
@@ -97,7 +97,9 @@ def sounds(word: str) -> re.Pattern[str]:
     ways = []
     for at in range(len(word), 0, -1) if is_installed() else ():
         if kana := {comparable(one.reading_form()).translate(UNVOICED) for one in _dictionary().lookup(word[:at])}:
-            ways.append(f"(?:{'|'.join(map(re.escape, sorted(kana)[::-1]))}){word[at:] and sounds(word[at:]).pattern}")
+            ways.append(
+                f"(?:{'|'.join(map(re.escape, sorted(kana)[::-1]))}){word[at:] and reading_pattern(word[at:]).pattern}"
+            )
     return re.compile(f"(?:{'|'.join(ways) or '(?!)'})")
 
 

@@ -33,7 +33,7 @@ _LONE_BEFORE = re.compile(rf"(?<![^ ])([{KANJI}]) $")
 _LONE_AFTER = re.compile(rf" ([{KANJI}{HIRAGANA}])(?![^ ])")
 
 
-def cuts(name: str, lexicon: Lexicon) -> tuple[list[tuple[str, ...]], list[tuple[str, ...]]]:
+def name_splits(name: str, lexicon: Lexicon) -> tuple[list[tuple[str, ...]], list[tuple[str, ...]]]:
     """Return two lists of ways to split a normalized full name: the likeliest, and the merely possible."""
     if len(parts := tuple(filter(None, _BETWEEN_PARTS.split(name)))) > 1:
         return [parts], []
@@ -49,10 +49,10 @@ def cuts(name: str, lexicon: Lexicon) -> tuple[list[tuple[str, ...]], list[tuple
     is_institution = any(names.is_institution(rest, 0) and lexicon.kinds(rest) for rest in rests)  # such as 山田病院
     if is_institution and not any(GIVEN in lexicon.kinds(rest) for rest in rests):
         return [], []
-    return _likely(name, pairs, lexicon), pairs
+    return _likeliest_split(name, pairs, lexicon), pairs
 
 
-def _likely(name: str, pairs: Sequence[tuple[str, ...]], lexicon: Lexicon) -> list[tuple[str, ...]]:
+def _likeliest_split(name: str, pairs: Sequence[tuple[str, ...]], lexicon: Lexicon) -> list[tuple[str, ...]]:
     """Choose the likeliest split of a name of which the dictionary knows at most one half: 烏帽子太郎, 佐藤蒼空.
 
     Ordinary words are kept whole where possible: 原因不明 is not split inside 原因.
@@ -84,7 +84,7 @@ def places(
             is_name = _is_name(text, start, end, lexicon, breaks)
         else:
             is_free = not re.match(f"[{KATAKANA}A-Za-z0-9][^{HIRAGANA}]", text[start - 1 : start] + part[0])
-            is_name = is_free and (_has_title(text, end) or names.is_own_word(text, start, end))
+            is_name = is_free and (_has_title(text, end) or names.is_separate_word(text, start, end))
         if is_name:
             yield (start, end), _has_other_half(text, start, end, lexicon, breaks)
 
@@ -116,9 +116,11 @@ def _is_name(text: str, start: int, end: int, lexicon: Lexicon, breaks: Collecti
         return True
     if not lexicon and re.match(f"[{KANJI}]|す[るべ]|し[てた]", text[end:]):
         return False
-    if end not in breaks and (names.is_institution(text, end) or names.is_in_title(text, start, end, lexicon)):
+    if end not in breaks and (
+        names.is_institution(text, end) or names.is_in_organization_or_law_name(text, start, end, lexicon)
+    ):
         return False
-    return is_introduced or last.kind in NAMES or not _is_thing(part, before, text[end : end + 5], lexicon)
+    return is_introduced or last.kind in NAMES or not _is_used_as_noun(part, before, text[end : end + 5], lexicon)
 
 
 def _has_title(text: str, end: int) -> bool:
@@ -144,7 +146,7 @@ def _is_addressed(text: str, end: int) -> bool:
     return names.is_addressed(text, end) or _has_title(text, end)
 
 
-def _is_thing(part: str, before: str, after: str, lexicon: Lexicon) -> bool:
+def _is_used_as_noun(part: str, before: str, after: str, lexicon: Lexicon) -> bool:
     """Return whether the surrounding words show that `part` is an ordinary noun here, not a name.
 
     Examples are 林の中 and, for a rare name, 記録（見本） and 見本広場.
@@ -199,7 +201,7 @@ def _given_name(text: str, at: int, lexicon: Lexicon) -> str:
         is_word = start > at and (len(given) == 1 or lexicon.is_ordinary(given, 0, len(given)))
         is_likely = lexicon.sense_as_name(given) == GIVEN and not is_word
         is_whole = names.is_addressed(text, end) or (is_likely and not re.match(f"[{KANJI}{KATAKANA}]", text[end:]))
-        is_next_entry = names.is_no_name(given) or (start > at and lexicon.sense_as_name(given) == SURNAME)
+        is_next_entry = names.is_role_or_label(given) or (start > at and lexicon.sense_as_name(given) == SURNAME)
         if GIVEN in senses and is_whole and not is_next_entry and not re.match(f"[{HIRAGANA}]", given):
             return given
     return ""

@@ -136,17 +136,17 @@ def is_phrase(text: str, lexicon: Lexicon) -> bool:
     return is_compound and not has_name and " " not in text and lexicon.is_ordinary(text, 0, len(text))
 
 
-def may_turn_to_another(words: str) -> bool:
+def may_refer_to_another_person(words: str) -> bool:
     """Return whether these words, which follow a name, suggest that the text moves on to another person."""
     return bool(re.search(f"{_PRIVATE}|子|代理人|保護者|氏名|[。のと]", words))
 
 
-def is_no_name(text: str) -> bool:
+def is_role_or_label(text: str) -> bool:
     """Return whether the text is a role, a relation or a label: a word that appears where names do but is not one."""
     return bool(_NO_NAME.fullmatch(text))
 
 
-def fullness(text: str, known: Collection[str], lexicon: Lexicon) -> int:
+def full_name_score(text: str, known: Collection[str], lexicon: Lexicon) -> int:
     """Score how much the text looks like a full name, from 0 to 2.
 
     2 is a known name or a surname with a given name. 1 is any other word with a given name, since the dictionary lacks
@@ -158,7 +158,7 @@ def fullness(text: str, known: Collection[str], lexicon: Lexicon) -> int:
     return int(any(len(given) > 1 and GIVEN in lexicon.kinds(given) for _, given in halves))
 
 
-def is_in_title(text: str, start: int, end: int, lexicon: Lexicon) -> bool:
+def is_in_organization_or_law_name(text: str, start: int, end: int, lexicon: Lexicon) -> bool:
     """Return whether `text[start:end]` seems to be part of the name of an organization or a law.
 
     A full name, or a name with an honorific, never is.
@@ -221,7 +221,7 @@ def repeats(text: str, words: Iterable[str], lexicon: Lexicon) -> Iterator[Span]
                     yield match.span()
 
 
-def is_own_word(text: str, start: int, end: int) -> bool:
+def is_separate_word(text: str, start: int, end: int) -> bool:
     """Return whether the kana or Latin letters at `text[start:end]` are a separate word, not part of a longer one."""
     word, before = text[start:end], text[max(0, start - 6) : start]
     if re.fullmatch(f"{_H}+", word):
@@ -235,7 +235,7 @@ def _stands_alone(text: str, start: int, end: int, lexicon: Lexicon) -> bool:
     if _INSTITUTION.match(text, end) and not _ADDRESSED.match(text, end):
         return False
     if re.fullmatch(f"{_H}+|{_A}+|[A-Za-z]+", word):
-        return is_own_word(text, start, end)
+        return is_separate_word(text, start, end)
     if len(word) == 1:
         is_free = not re.search(rf"[{KANJI}\d]$", before) or bool(re.search(f"(?:{_ROLES})$", before))
         follows = re.compile(rf"[はがをにとものへ、。() ]|から|より|$|{_HONORIFIC}").match(text, end)
@@ -255,7 +255,7 @@ def _by_dictionary(text: str, lexicon: Lexicon) -> Iterator[Span]:
             continue
         while at < len(words) and words[at].kind in NAMES and last.kind != GIVEN:
             last, at = words[at], at + 1
-        start, end = _whole(text, first, last, lexicon)
+        start, end = _extended_name_span(text, first, last, lexicon)
         is_addressed = _ADDRESSED.match(text, end)
         is_subject = _stands_alone(text, start, end, lexicon) and re.match("[はがと]|から|より", text[end:])
         is_plain_word = (end - start == 1 and not is_subject) or _THINGS.fullmatch(text, start, end)
@@ -263,7 +263,7 @@ def _by_dictionary(text: str, lexicon: Lexicon) -> Iterator[Span]:
             yield start, end
 
 
-def _whole(text: str, first: Word, last: Word, lexicon: Lexicon) -> Span:
+def _extended_name_span(text: str, first: Word, last: Word, lexicon: Lexicon) -> Span:
     """Return the span of the name from `first` to `last`, extended over a half that the dictionary missed."""
     start, end = first.start, last.end
     if last.kind != GIVEN and not _ADDRESSED.match(text, end):
@@ -424,15 +424,17 @@ def _by_shape(text: str, lexicon: Lexicon) -> Iterator[Span]:
         if given and is_known and 0 < len(surname) < 5 and not _NO_NAME.fullmatch(surname):
             yield match.end(1) - len(surname), end
     for match in _IN_KANA.finditer(text):
-        if not _is_wording(text, *match.span(), lexicon) and (lexicon or " " in match[0]):
+        if not _is_ordinary_words(text, *match.span(), lexicon) and (lexicon or " " in match[0]):
             yield match.span()
     if len(re.findall(r"\b[a-z]+ [a-z]+\b", text)) < 2:  # skip English prose
-        yield from (one.span() for one in _IN_LATIN.finditer(text) if not _is_wording(text, *one.span(), lexicon))
+        yield from (
+            one.span() for one in _IN_LATIN.finditer(text) if not _is_ordinary_words(text, *one.span(), lexicon)
+        )
     if 2 < len(text) < 15 and not lexicon.kinds(text) and lexicon.split(text):
         yield 0, len(text)
 
 
-def _is_wording(text: str, start: int, end: int, lexicon: Lexicon) -> bool:
+def _is_ordinary_words(text: str, start: int, end: int, lexicon: Lexicon) -> bool:
     """Return whether `text[start:end]` is ordinary words, such as バス・タクシー, rather than a foreign name.
 
     The dictionary lists nearly every such word as a person too.

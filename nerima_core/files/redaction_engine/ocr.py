@@ -100,7 +100,7 @@ def recognise(picture: Image.Image, drawn: Image.Image, text: Sequence[Box] = ()
     page, ink = np.asarray(picture), Ink(np.asarray(drawn))
     lines, is_over = _lines(page)
     legible = [line for line in lines if line.letters and line.confidence >= _LEGIBLE]
-    read = [one for number, line in enumerate(legible) for one in _placed(line, number)]
+    read = [one for number, line in enumerate(legible) for one in _positioned_characters(line, number)]
 
     def unread_ink() -> list[Box]:
         likely, sure = ([one.box for one, confidence in read if confidence >= least] for least in (_LIKELY, _SURE))
@@ -109,7 +109,11 @@ def recognise(picture: Image.Image, drawn: Image.Image, text: Sequence[Box] = ()
     unread = unread_ink()
     for number, line in enumerate(_read_again(page, unread, is_over), len(legible)):
         there = [*text, *(one.box for one, _ in read)]
-        read += [one for one in _placed(line, number) if not any(box.holds(*one[0].box.middle) for box in there)]
+        read += [
+            one
+            for one in _positioned_characters(line, number)
+            if not any(box.holds(*one[0].box.middle) for box in there)
+        ]
     unread = sorted(unread and unread_ink(), key=lambda box: -box.width * box.height)
     writing = [line for line in lines if line.is_writing]
     doubtful = sum(line.strip.shape[1] for line in writing if line.confidence < _SURE)
@@ -199,13 +203,13 @@ def _read(page: Any, corners: Any) -> _Line:
     return _Line(corners, strip, list(zip(letters, middles, strict=True)), result.scores[0], confidences)
 
 
-def _placed(line: _Line, number: int) -> Iterator[tuple[Character, float]]:
+def _positioned_characters(line: _Line, number: int) -> Iterator[tuple[Character, float]]:
     """Yield each character of the line with its confidence.
 
     The recogniser gives only a rough position, so each box is fitted to the ink.
     """
     ink = _ink(line.strip)
-    top, bottom = _band(ink)
+    top, bottom = _vertical_extent(ink)
     em, columns, to_page = bottom - top, ink[top:bottom].sum(axis=0), _to_page(line.corners)
     widths = [em * (1 if unicodedata.east_asian_width(text) in "WFA" else 0.55) for text, _ in line.letters]
     middles = [middle for _, middle in line.letters]
@@ -243,7 +247,7 @@ def _ink(strip: Any) -> Any:
     return ink
 
 
-def _band(ink: Any) -> tuple[int, int]:
+def _vertical_extent(ink: Any) -> tuple[int, int]:
     """Return the top and bottom pixel rows of a line's ink, ignoring specks and parts of the adjacent lines."""
     rows = ink.sum(axis=1)
     inked = np.flatnonzero(rows > 0.02 * rows.max())

@@ -38,17 +38,17 @@ def page_sizes(content: bytes, *, name: str = NAME) -> list[Size]:
             source.verify(number)
         yield sizes
 
-    (sizes,) = from_source(content, measure, count=1, name=name)
+    (sizes,) = run_on_original(content, measure, count=1, name=name)
     return sizes
 
 
 def pictures(content: bytes, numbers: Iterable[int], *, dpi: int = 110) -> Iterator[bytes]:
     """Yield a PNG of each of the numbered pages, all rendered by one subprocess."""
     pages = list(numbers)
-    return from_source(content, partial(_pngs, numbers=pages, dpi=dpi), count=len(pages))
+    return run_on_original(content, partial(_pngs, numbers=pages, dpi=dpi), count=len(pages))
 
 
-def from_source[T](
+def run_on_original[T](
     content: bytes, work: Callable[[PageSource], Iterator[T]], *, count: int, name: str = NAME, seconds: int = SECONDS
 ) -> Iterator[T]:
     """Open the file in the resource-limited subprocess, run `work` on it, and yield its `count` results.
@@ -58,11 +58,11 @@ def from_source[T](
     from PIL import Image
 
     from nerima_core.files.redaction.examination import UNREADABLE
-    from nerima_core.files.redaction_engine.sources import source_of
+    from nerima_core.files.redaction_engine.sources import open_page_source
 
     def guarded() -> Iterator[T | FileRefused]:
         try:
-            with source_of(name, content) as source:
+            with open_page_source(name, content) as source:
                 yield from work(source)
         except FileRefused as refusal:
             yield refusal

@@ -12,7 +12,7 @@ from nerima_core.files.redaction_engine import lexicon
 from nerima_core.files.redaction_engine.characters import Character, How, PageText
 from nerima_core.files.redaction_engine.geometry import Box, turned, unturned
 from nerima_core.files.redaction_engine.layout import in_reading_order
-from nerima_core.files.redaction_engine.originals import TooSlow, from_source
+from nerima_core.files.redaction_engine.originals import TooSlow, run_on_original
 
 if TYPE_CHECKING:
     from nerima_core.files.redaction_engine.sources import PageSource
@@ -54,7 +54,7 @@ def read_pages(
     while waiting:
         work = partial(_read, numbers=list(waiting), turns=turns, ocr=ocr)
         try:
-            for page in from_source(content, work, count=len(waiting), seconds=_SECONDS):
+            for page in run_on_original(content, work, count=len(waiting), seconds=_SECONDS):
                 del waiting[0]
                 yield page
         except TooSlow:
@@ -78,12 +78,12 @@ def _read(source: PageSource, numbers: Sequence[int], turns: Mapping[int, int], 
         if layer.is_whole:
             yield _page(layer, [], "text")
         elif ocr and has_ocr():
-            yield _recognised(source, number, turns.get(number, 0), layer)
+            yield _read_with_ocr(source, number, turns.get(number, 0), layer)
         else:
             yield _page(layer, layer.recognised, "unread", _NO_OCR if ocr else _NOT_YET)
 
 
-def _recognised(source: PageSource, number: int, turn: int, layer: TextLayer) -> PageText:
+def _read_with_ocr(source: PageSource, number: int, turn: int, layer: TextLayer) -> PageText:
     """Run OCR on a page, and return the result merged with the page's visible PDF text.
 
     A scanner's hidden text layer is not trusted, and is used only if the OCR fails.

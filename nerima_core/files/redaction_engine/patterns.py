@@ -43,7 +43,7 @@ _BORN_BEFORE = re.compile(r"(?:生年月日|誕生日|出生日?|生まれは)[^
 _BORN_AFTER = re.compile(r"[ )]?(?:に|の)?(?:生(?![活徒産命じ涯計])|出生|誕生)|[ 、(]{1,2}満?\d+[歳才]")
 
 
-def mended(text: str) -> str:
+def fix_ocr_lookalikes(text: str) -> str:
     """Correct the look-alikes that the OCR puts for digits, katakana and 丁目. The text keeps its length."""
     between = r"(?<![A-Za-z@._])(?=[\dOoDQθlI|-]*\d[\dOoDQθlI|-]*\d)[\dOoDQθlI|-]+(?![A-Za-z@])"
     text = re.sub(between, lambda match: match[0].translate(_MISREAD), text)
@@ -52,7 +52,7 @@ def mended(text: str) -> str:
     return re.sub(rf"(?<=[{NUMERAL}])[T了](?=[目自])", "丁", text).replace("丁自", "丁目")
 
 
-def in_figures(text: str) -> str:
+def kanji_to_digits(text: str) -> str:
     """Convert the kanji numerals in the text to Arabic digits: both 八十一 and 八一 become 81."""
 
     def figures(match: re.Match[str]) -> str:
@@ -106,7 +106,7 @@ def other_numbers(text: str) -> Iterator[Span]:
 
 def year_of(date: re.Match[str]) -> int:
     """Return the Gregorian year of a match of `DATE`."""
-    figures = re.sub(r"\D", "", in_figures((date["year"] or date["of_era"]).replace("元", "1")))
+    figures = re.sub(r"\D", "", kanji_to_digits((date["year"] or date["of_era"]).replace("元", "1")))
     return _ERA_YEARS.get(date["era"], 0) + int(figures or 0)
 
 

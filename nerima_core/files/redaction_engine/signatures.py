@@ -94,14 +94,14 @@ def _is_level(first: Box, second: Box) -> bool:
 def _stretches(page: PageText, letters: Sequence[_Letter]) -> Iterator[list[_Letter]]:
     stretch: list[_Letter] = []
     for letter in letters:
-        if stretch and not _goes_on(page, stretch[-1], letter):
+        if stretch and not _continues_run(page, stretch[-1], letter):
             yield stretch
             stretch = []
         stretch.append(letter)
     yield stretch
 
 
-def _goes_on(page: PageText, last: _Letter, letter: _Letter) -> bool:
+def _continues_run(page: PageText, last: _Letter, letter: _Letter) -> bool:
     if not (last.text + letter.text).isalpha() or _gap(last, letter) > _WIDEST_GAP:
         return False
     middles = page.characters[last.place].box.middle, page.characters[letter.place].box.middle
@@ -132,7 +132,7 @@ def _after_caption(run: list[_Letter]) -> list[_Letter]:
 
 
 def _is_caption(text: str) -> bool:
-    is_label = len(text) > 1 and (fields.is_label(text) or names.is_no_name(text) or _POST.fullmatch(text))
+    is_label = len(text) > 1 and (fields.is_label(text) or names.is_role_or_label(text) or _POST.fullmatch(text))
     return bool(is_label or _CLOSING.fullmatch(text))
 
 
@@ -141,7 +141,7 @@ def _is_part_of_name(rest: str, whole: str, lexicon: Lexicon) -> bool:
         return False
     if lexicon.split(whole):
         return True
-    if _GRAMMAR.search(rest) or names.is_no_name(rest):
+    if _GRAMMAR.search(rest) or names.is_role_or_label(rest):
         return False
     if rest.isascii():
         return whole[0].isascii() and whole[-1].isascii()

@@ -159,7 +159,7 @@ class PictureSource(PageSource):
             if picture.width * picture.height > MAX_PIXELS:
                 raise TooMuchContent(name)
             if not (frame and picture.tag_v2.get(ExifTags.Base.NewSubfileType, 0) & 1):
-                self._frames.append((frame, _paper(picture)))
+                self._frames.append((frame, _page_size(picture)))
         super().__init__(name, len(self._frames))
         if self.count > MAX_PAGES:
             raise TooManyPages(name, self.count, MAX_PAGES)
@@ -184,7 +184,7 @@ class PictureSource(PageSource):
 
 
 @contextmanager
-def source_of(name: str, content: bytes) -> Iterator[PageSource]:
+def open_page_source(name: str, content: bytes) -> Iterator[PageSource]:
     """Open the file as a PDF or an image, judging by its first bytes. Raises FileRefused.
 
     This changes process-wide settings of pikepdf, Pillow and `warnings`.
@@ -228,7 +228,7 @@ def turn_picture(picture: Image.Image, turn: int) -> Image.Image:
     return picture.transpose(_TURNS[turn % 360]) if turn % 360 else picture
 
 
-def _paper(picture: Any) -> Size:
+def _page_size(picture: Any) -> Size:
     """Return the image's page size in points, derived from its stated resolution.
 
     A fax has a lower vertical than horizontal resolution. A camera states no resolution or a screen's, so its image is

@@ -20,7 +20,7 @@ from nerima_core.files.redaction_engine.lexicon import Lexicon
 
 _SHORT = 14  # characters: a shorter cell may be a value of its own, though it seems to run on
 _IN_KANJI = re.compile(f"[{patterns.KANJI} ]{{3,6}}")
-DOUBTS = _BARE_PLACE, _PART_OF_TITLE, _REQUESTERS = "番地のない地名", "団体名・法令名の一部", "請求者本人の情報"
+UNLIKELY_NOTES = _BARE_PLACE, _PART_OF_TITLE, _REQUESTERS = "番地のない地名", "団体名・法令名の一部", "請求者本人の情報"
 _ENTRY = 80  # maximum characters from a name to its date of birth or number
 
 
@@ -37,7 +37,7 @@ class SuggestionKind(models.TextChoices):
     INK = "unread_ink", "印影・署名の可能性"  # unread ink, which has no characters
 
 
-class Known(NamedTuple):
+class KnownParties(NamedTuple):
     """The known details of the requester, staff and third parties: names, addresses, numbers and email domains.
 
     A name has a space between surname and given name.
@@ -54,7 +54,7 @@ class Suggestion(NamedTuple):
 
     `page` is an index into the pages that were given. `boxes` has one box for each line, plus those of a name's
     reading. `note` tells the clerk that the reading is included, or why the text is likely not personal data (one of
-    `DOUBTS`).
+    `UNLIKELY_NOTES`).
     """
 
     page: int
@@ -74,7 +74,7 @@ class _Find(NamedTuple):
     doubt: str = ""
 
 
-def suggest(pages: Sequence[PageText], known: Known) -> list[Suggestion]:
+def suggest(pages: Sequence[PageText], known: KnownParties) -> list[Suggestion]:
     """Return the suggested redactions for the pages, in reading order.
 
     A name found on one page is searched for on all. The known details of the requester and the staff are left out.
@@ -87,8 +87,8 @@ def suggest(pages: Sequence[PageText], known: Known) -> list[Suggestion]:
     for at, page in enumerate(pages):  # each Layout is built twice to save memory: there may be 500 pages
         progress.report(at, 2 * len(pages))
         layout = Layout(page)
-        found.append(_with_spaced(list(_finds(layout, latest, lexicon)), layout, (), lexicon))
-        for one in _resolved(found[-1], page, without=parties.places(layout)):
+        found.append(_add_spaced_names(list(_finds(layout, latest, lexicon)), layout, (), lexicon))
+        for one in _merge_overlapping(found[-1], page, without=parties.places(layout)):
             if one.kind is SuggestionKind.NAME and not parties.is_own(one, page):
                 parties.wanted.update(parts := names.parts_of(one.text, lexicon), ["".join(parts)])
                 parties.readings.add(word_search.with_readings(layout, word_search.hit_at(page, one.places))[1])
@@ -97,9 +97,11 @@ def suggest(pages: Sequence[PageText], known: Known) -> list[Suggestion]:
         progress.report(len(pages) + at, 2 * len(pages))
         layout = Layout(page)
         finds = [*found[at], *_repeats(layout, parties.wanted, lexicon), *parties.details(layout)]
-        finds = _with_spaced(finds, layout, parties.wanted, lexicon)
-        finds = [one for one in _resolved(finds, page, parties.places(layout)) if not parties.is_own(one, page)]
-        finds = _with_owner(finds, layout, parties.places(layout, only_requester=True))
+        finds = _add_spaced_names(finds, layout, parties.wanted, lexicon)
+        finds = [
+            one for one in _merge_overlapping(finds, page, parties.places(layout)) if not parties.is_own(one, page)
+        ]
+        finds = _flag_requester_details(finds, layout, parties.places(layout, only_requester=True))
         hits = {one: word_search.hit_at(page, one.places) for one in finds}
         kana = (
             reading
@@ -122,7 +124,7 @@ def suggest(pages: Sequence[PageText], known: Known) -> list[Suggestion]:
 class _Parties:
     """Distinguishes the requester's and the staff's names and details from those of third parties."""
 
-    def __init__(self, known: Known, lexicon: Lexicon) -> None:
+    def __init__(self, known: KnownParties, lexicon: Lexicon) -> None:
         def halves(people: Iterable[str]) -> list[tuple[str, ...]]:
             spaced = (" ".join(map(folded, unicodedata.normalize("NFKC", one).split())) for one in people)
             return [names.parts_of(one, lexicon) for one in spaced if names.is_name_shaped(one)]
@@ -130,7 +132,7 @@ class _Parties:
         requester, staff, others = map(halves, known[:3])
         self.wanted = {word for name in others for word in (*name, "".join(name))}
         withheld = (folded(word) for word, _ in known.withheld if len(word) <= word_search.LONGEST_WORD)
-        self.wanted |= {word for word in withheld if names.fullness(word, (), lexicon)}
+        self.wanted |= {word for word in withheld if names.full_name_score(word, (), lexicon)}
         self.readings = {reading for _, reading in known.withheld}
         self._whole = {"".join(name) for name in requester + staff if len(name) > 1 or len(name[0]) > 3}
         # A surname or given name alone also counts for the requester, since the record is about them.
@@ -163,7 +165,7 @@ class _Parties:
         """Yield the occurrences on the page of third parties' known addresses and numbers, and of their names'
         readings.
         """
-        for reading in sorted(self.readings | word_search.spoken(layout, self.wanted)):
+        for reading in sorted(self.readings | word_search.matching_readings(layout, self.wanted)):
             hits = word_search.occurrences(layout, reading, is_reading=True)
             yield from (_Find(SuggestionKind.NAME, hit.places, folded(hit.text)) for hit in hits)
         for passage in layout.passages:
@@ -195,7 +197,7 @@ class _Parties:
         return any(text == own or (is_part and own.endswith(text)) for own in self._own)
 
 
-def _with_owner(finds: Sequence[_Find], layout: Layout, requester: Collection[int]) -> list[_Find]:
+def _flag_requester_details(finds: Sequence[_Find], layout: Layout, requester: Collection[int]) -> list[_Find]:
     """Return the finds, with a note on each date of birth or ID number that seems to be the requester's own.
 
     That is one that closely follows the requester's name, in the same row or after a label.
@@ -209,7 +211,7 @@ def _with_owner(finds: Sequence[_Find], layout: Layout, requester: Collection[in
         between = folded("".join(one.text for one in layout.page.characters[name + 1 : first]))
         is_same_row = layout.cell_at[name].row is layout.cell_at[first].row
         is_labelled = re.search("(?:生年月日|番号):?$", between)
-        return bool(is_same_row or is_labelled) and not names.may_turn_to_another(between)
+        return bool(is_same_row or is_labelled) and not names.may_refer_to_another_person(between)
 
     personal = (SuggestionKind.BIRTH_DATE, SuggestionKind.NUMBER, SuggestionKind.MY_NUMBER)
     return [
@@ -219,9 +221,9 @@ def _with_owner(finds: Sequence[_Find], layout: Layout, requester: Collection[in
 
 
 def _plain(text: str) -> str:
-    text = patterns.mended(folded(text)).lower()
+    text = patterns.fix_ocr_lookalikes(folded(text)).lower()
     if not re.search("[^-ー〒()\\d〇一二三四五六七八九]", text):
-        return re.sub(r"\D", "", patterns.in_figures(text))
+        return re.sub(r"\D", "", patterns.kanji_to_digits(text))
     return text if text.isascii() else addresses.plain(text)
 
 
@@ -242,11 +244,11 @@ def _found(kind: SuggestionKind, passage: Passage, spans: Iterable[patterns.Span
 
 def _names(passage: Passage, spans: Iterable[patterns.Span], lexicon: Lexicon) -> Iterator[_Find]:
     for span in spans:
-        is_title = names.is_in_title(passage.text, *span, lexicon)
+        is_title = names.is_in_organization_or_law_name(passage.text, *span, lexicon)
         yield from _found(SuggestionKind.NAME, passage, [span], _PART_OF_TITLE if is_title else "")
 
 
-def _with_spaced(finds: list[_Find], layout: Layout, known: Collection[str], lexicon: Lexicon) -> list[_Find]:
+def _add_spaced_names(finds: list[_Find], layout: Layout, known: Collection[str], lexicon: Lexicon) -> list[_Find]:
     """Return the finds plus the names that are letter-spaced or written at right angles to the lines.
 
     Vertical names side by side replace what was read across them, unless that looks as much like a full name.
@@ -258,7 +260,7 @@ def _with_spaced(finds: list[_Find], layout: Layout, known: Collection[str], lex
             yield from _names(one, spans, lexicon)
 
     def rank(find: _Find) -> tuple[int, int]:
-        return names.fullness(find.text.replace(" ", ""), known, lexicon), len(find.places)
+        return names.full_name_score(find.text.replace(" ", ""), known, lexicon), len(find.places)
 
     finds = [*finds, *found_in(layout.spread)]
     lines = [one for one in layout.upright if len(one.text) > 2]
@@ -276,7 +278,7 @@ def _finds(layout: Layout, latest_year: int, lexicon: Lexicon) -> Iterator[_Find
     is_scan = layout.page.how != "text"
     has_my_numbers = is_scan or bool(re.search("個人番号|マイナンバー", layout.letters))
     for passage, is_whole in _passages(layout):
-        text = patterns.mended(passage.text) if is_scan else passage.text
+        text = patterns.fix_ocr_lookalikes(passage.text) if is_scan else passage.text
         yield from _found(SuggestionKind.PHONE, passage, patterns.phones(text))
         yield from _found(SuggestionKind.EMAIL, passage, patterns.mail_addresses(passage.text))
         yield from _found(SuggestionKind.MY_NUMBER, passage, patterns.my_numbers(text, is_likely=has_my_numbers))
@@ -288,7 +290,7 @@ def _finds(layout: Layout, latest_year: int, lexicon: Lexicon) -> Iterator[_Find
         if is_whole:
             yield from _names(passage, names.names(text, lexicon), lexicon)
     for kind, passage, start in fields.values(layout):
-        text = patterns.mended(passage.text) if is_scan else passage.text
+        text = patterns.fix_ocr_lookalikes(passage.text) if is_scan else passage.text
         yield from _found(SuggestionKind(kind), passage, _value(SuggestionKind(kind), text, start, lexicon))
 
 
@@ -320,7 +322,7 @@ def _repeats(layout: Layout, known: set[str], lexicon: Lexicon) -> Iterator[_Fin
             yield from _names(passage, names.repeats(passage.text, here, lexicon), lexicon)
 
 
-def _resolved(finds: Iterable[_Find], page: PageText, without: Iterable[int] = ()) -> list[_Find]:
+def _merge_overlapping(finds: Iterable[_Find], page: PageText, without: Iterable[int] = ()) -> list[_Find]:
     """Merge overlapping finds so that each character belongs to at most one, leaving out the characters in `without`.
 
     An adjacent surname and given name are merged too.
@@ -342,10 +344,10 @@ def _resolved(finds: Iterable[_Find], page: PageText, without: Iterable[int] = (
             # empty if any finder had no reservation
             doubt = min(one.doubt for one in group if one.places == longest.places)
             resolved.append(_Find(longest.kind, longest.places if is_whole else places, text, doubt))
-    return _paired(sorted(resolved, key=lambda one: one.places), page)
+    return _join_name_halves(sorted(resolved, key=lambda one: one.places), page)
 
 
-def _paired(finds: Sequence[_Find], page: PageText) -> list[_Find]:
+def _join_name_halves(finds: Sequence[_Find], page: PageText) -> list[_Find]:
     paired: list[_Find] = []
     for find in finds:
         last, first = paired[-1] if paired else None, find.places[0]

@@ -96,7 +96,7 @@ def erase(picture: Image.Image, characters: Iterable[Character], dots: float, co
 
 def is_blank(picture: Image.Image) -> bool:
     """Return whether a greyscale image of about 200 dpi shows nothing but dust."""
-    return rasters.busy(rasters.edges(picture.reduce(2)), _WRITTEN / 2).getbbox() is None
+    return rasters.dense_regions(rasters.edges(picture.reduce(2)), _WRITTEN / 2).getbbox() is None
 
 
 def _rules(painting: Painting, shown: Box) -> list[Rule]:
@@ -134,7 +134,7 @@ def _shows_more(source: PdfSource, number: int, characters: Sequence[Character])
     rules = [rasters.at_least(edges.filter(ImageFilter.BoxBlur(reach)), 255) for reach in ((_RULE, 0), (0, _RULE))]
     rest = ImageChops.subtract(edges, ImageChops.lighter(*rules))
     erase(rest, characters, page.width / source.size(number).width, 0)
-    return rasters.busy(rest, _WRITTEN).getbbox() is not None
+    return rasters.dense_regions(rest, _WRITTEN).getbbox() is not None
 
 
 def _characters(pieces: Sequence[Piece], source: PdfSource, number: int) -> Iterator[Character]:
@@ -152,13 +152,13 @@ def _characters(pieces: Sequence[Piece], source: PdfSource, number: int) -> Iter
         if is_copy or min(box.width, box.height) <= _MARGIN:
             continue
         seen.add((piece.text, x, y))
-        if run and not _goes_on(run, box):
+        if run and not _continues_run(run, box):
             line, run = line + 1, []
         run.append(box)
         yield Character(_RADICAL.sub(lambda one: folded_character(one[0]), piece.text), box, line)
 
 
-def _goes_on(run: Sequence[Box], box: Box) -> bool:
+def _continues_run(run: Sequence[Box], box: Box) -> bool:
     """Return whether the box closely follows the run of characters, in the direction that the run has so far."""
     last = run[-1]
     em = max(last.width, last.height, box.width, box.height)

@@ -66,10 +66,10 @@ def occurrences(layout: Layout, word: str, *, is_reading: bool = False) -> list[
     pattern = re.compile(("[ ・]*" if is_kana or len(wanted) > 2 else " ?").join(map(re.escape, wanted)))
     found = {
         passage.at(*match.span())
-        for passage in [*layout.passages, layout.whole, *layout.upright, *layout.overleaf]
+        for passage in [*layout.passages, layout.whole, *layout.upright, *layout.page_break_passages]
         for match in pattern.finditer(passage.comparable)
         if not (is_reading and _COULD_BE_PROSE.fullmatch(passage.text, *match.span()))
-        or names.is_own_word(passage.text, *match.span())
+        or names.is_separate_word(passage.text, *match.span())
     }
     if not (is_reading and _COULD_BE_PROSE.fullmatch(folded(word))):
         for places in _wrapped(layout, wanted):
@@ -165,23 +165,30 @@ def _is_other_word(text: str, start: int, end: int, word: str) -> bool:
     )
 
 
-def spoken(layout: Layout, words: Iterable[str]) -> set[str]:
+def matching_readings(layout: Layout, words: Iterable[str]) -> set[str]:
     """Return the kana strings anywhere on the page that are a possible reading of one of the words.
 
     Readings of fewer than five kana are ignored, since they could be any word.
     """
     kana = comparable(layout.letters).replace("・", "")
     plain, wanted = kana.translate(lexicon.UNVOICED), filter(_HAS_SOUND.fullmatch, map(folded, words))
-    return {kana[slice(*one.span())] for word in wanted for one in lexicon.sounds(word).finditer(plain) if one[0][4:]}
+    return {
+        kana[slice(*one.span())]
+        for word in wanted
+        for one in lexicon.reading_pattern(word).finditer(plain)
+        if one[0][4:]
+    }
 
 
 def readings(layout: Layout, place: Hit) -> list[Hit]:
     """Return the readings printed for the word at `place`: its ruby, kana in brackets, or a フリガナ line or column."""
     if not re.search(f"[{KANJI}A-Za-z]", folded(place.text)):
         return []
-    beside = (one for line in layout.lines_of(place.places) for one in _beside(layout, line))
-    hits = (hit_at(layout.page, places) for places in sorted({*_in_line(layout, place), *beside}) if places)
-    return [hit for hit in hits if not names.is_no_name(text := folded(hit.text)) and not re.fullmatch(_LABEL, text)]
+    beside = (one for line in layout.lines_of(place.places) for one in _readings_above_or_below(layout, line))
+    hits = (hit_at(layout.page, places) for places in sorted({*_inline_readings(layout, place), *beside}) if places)
+    return [
+        hit for hit in hits if not names.is_role_or_label(text := folded(hit.text)) and not re.fullmatch(_LABEL, text)
+    ]
 
 
 def with_readings(layout: Layout, place: Hit) -> tuple[list[Box], str]:
@@ -215,7 +222,7 @@ def passage_at(page: PageText, boxes: Sequence[Box]) -> str:
     return "".join(f"{text}。" for text in texts if text)
 
 
-def _in_line(layout: Layout, word: Hit) -> Iterator[tuple[int, ...]]:
+def _inline_readings(layout: Layout, word: Hit) -> Iterator[tuple[int, ...]]:
     """Yield the character indexes of the word's readings on its own line: in brackets, or right after it.
 
     On a page with a フリガナ label, the fields next to the word's are checked too.
@@ -238,7 +245,7 @@ def _in_line(layout: Layout, word: Hit) -> Iterator[tuple[int, ...]]:
                 break
 
 
-def _beside(layout: Layout, word: Cell) -> list[tuple[int, ...]]:
+def _readings_above_or_below(layout: Layout, word: Cell) -> list[tuple[int, ...]]:
     """Return the character indexes of the kana readings above one line of a word, or failing that below it.
 
     In vertical writing, "above" is to the right.

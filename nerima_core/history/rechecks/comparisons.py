@@ -15,7 +15,7 @@ from django.utils import timezone
 from nerima_core.common import error_isolation
 from nerima_core.history import chain
 from nerima_core.history.links import Link
-from nerima_core.history.query_dependencies import by_trail, named_in
+from nerima_core.history.query_dependencies import columns_by_history_table, columns_read_by
 from nerima_core.history.rechecks.results import RecheckResult
 
 # Takes the new history rows of one table, and returns a Q for the compared rows that they can affect.
@@ -45,12 +45,12 @@ class Recheck:
         read: set[tuple[str, str]] = set()
 
         def note_tables(execute: Callable[..., object], sql: str, *rest: object) -> object:
-            read.update(named_in(sql))
+            read.update(columns_read_by(sql))
             return execute(sql, *rest)
 
         with connection.execute_wrapper(note_tables):
             findings = [row.pk for row in self.find(timezone.localdate(now))]
-        tables = {"names": sorted(by_trail(read)), "sequence": sequence}
+        tables = {"names": sorted(columns_by_history_table(read)), "sequence": sequence}
         values = {"begun_at": begun_at, "findings": findings, "tables": tables}
         RecheckResult.objects.update_or_create(code=self.code, defaults=values)
 

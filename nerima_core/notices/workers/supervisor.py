@@ -15,16 +15,16 @@ from django.db import connection
 
 from nerima_core.common import temp_files
 
-GLANCE = 0.3  # seconds between checks on the worker and the server
-PATIENCE = 20  # seconds that a worker may take to finish what it is doing, before it is killed
-PAUSES = (1, 5, 30, 60)  # seconds before each new start of a worker that keeps dying
+POLL_INTERVAL = 0.3  # seconds between checks on the worker and the server
+SHUTDOWN_TIMEOUT = 20  # seconds that a worker may take to finish what it is doing, before it is killed
+RESTART_DELAYS = (1, 5, 30, 60)  # seconds before each new start of a worker that keeps dying
 RECOVERED = 600  # a worker that ran for this many seconds resets the restart delay
 DIED = "一括処理のプログラムが停止しました（%s）。%s秒後に再起動します。"
 
 logger = logging.getLogger("nerima_privacy.worker")  # the released name
 
 
-class Keeper:
+class Supervisor:
     """A supervisor that runs `work` in a forked process from `start` until `stop`, restarting it if it dies."""
 
     def __init__(self, work: Callable[[], object]) -> None:
@@ -39,7 +39,7 @@ class Keeper:
         server = os.getpid()
         self._pid = os.fork()
         if not self._pid:
-            _leave_with(lambda: _keep(server, self._work))
+            _run_and_exit(lambda: _supervise(server, self._work))
 
     def stop(self) -> None:
         """Terminate the supervisor process and its worker, and wait for it to exit."""
@@ -50,7 +50,7 @@ class Keeper:
             return  # it has already exited, and gunicorn has reaped it
 
 
-def _keep(server: int, work: Callable[[], object]) -> None:
+def _supervise(server: int, work: Callable[[], object]) -> None:
     """Run `work` in a child process and restart it when it dies, until SIGTERM or until the process `server` exits."""
     # A process group of its own, so that Ctrl-C reaches only the server and the worker is signalled once, afterwards.
     # Not a session of its own: Linux shares the CPU equally among sessions, whatever their niceness.
@@ -63,27 +63,27 @@ def _keep(server: int, work: Callable[[], object]) -> None:
         started = time.monotonic()
         worker = os.fork()
         if not worker:
-            _leave_with(lambda: _run(work))
+            _run_and_exit(lambda: _run(work))
         while not (ended := os.waitpid(worker, os.WNOHANG))[0]:
             if told or os.getppid() != server:
                 _end(worker)
                 temp_files.sweep()
                 return
-            time.sleep(GLANCE)
+            time.sleep(POLL_INTERVAL)
         temp_files.sweep()
         deaths = 1 if time.monotonic() - started > RECOVERED else deaths + 1
-        pause = PAUSES[min(deaths, len(PAUSES)) - 1]
+        pause = RESTART_DELAYS[min(deaths, len(RESTART_DELAYS)) - 1]
         logger.error(DIED, os.waitstatus_to_exitcode(ended[1]), pause)
         until = time.monotonic() + pause
         while time.monotonic() < until and not told and os.getppid() == server:
-            time.sleep(GLANCE)
+            time.sleep(POLL_INTERVAL)
         if told or os.getppid() != server:
             return
 
 
 def _run(work: Callable[[], object]) -> None:
     signal.signal(signal.SIGTERM, signal.SIG_DFL)
-    temp_files.adopt()
+    temp_files.use_process_folder()
     work()
 
 
@@ -95,16 +95,16 @@ def _end(worker: int) -> None:
     A job that can be repeated stops by itself before that (`common.shutdown`).
     """
     os.kill(worker, signal.SIGTERM)
-    until = time.monotonic() + PATIENCE
+    until = time.monotonic() + SHUTDOWN_TIMEOUT
     while not os.waitpid(worker, os.WNOHANG)[0]:
         if time.monotonic() > until:
             os.kill(worker, signal.SIGKILL)
             os.waitpid(worker, 0)
             return
-        time.sleep(GLANCE)
+        time.sleep(POLL_INTERVAL)
 
 
-def _leave_with(call: Callable[[], object]) -> None:
+def _run_and_exit(call: Callable[[], object]) -> None:
     """Run `call` in a forked process and then `os._exit`, so that none of the parent's code or cleanup runs there."""
     status = 1
     try:

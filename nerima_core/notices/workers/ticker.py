@@ -12,7 +12,7 @@ from django.db import OperationalError, connection
 from django.db.migrations.recorder import MigrationRecorder
 
 INTERVAL = 15.0  # seconds
-_PATIENCE = 5  # seconds that a stopping worker waits for running work
+_STOP_TIMEOUT = 5  # seconds that a stopping worker waits for running work
 
 logger = logging.getLogger("nerima_privacy.worker")
 _works: list[Callable[[], object]] = []
@@ -34,7 +34,7 @@ def running() -> Iterator[None]:
         yield
     finally:
         over.set()
-        thread.join(_PATIENCE)
+        thread.join(_STOP_TIMEOUT)
 
 
 def _tick(over: Event, migrations: int) -> None:

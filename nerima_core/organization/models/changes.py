@@ -10,10 +10,10 @@ from nerima_core.common.wareki import format_date
 from nerima_core.history.models import TrackedModel, TrackedQuerySet
 
 # A key of `undo_log`, present after a department split until the rows that depend on its activities have moved.
-SPLIT_WAITS = "split_waits"
+SPLIT_PENDING = "split_waits"
 
 
-class StandingManager(models.Manager):
+class UncancelledManager(models.Manager):
     """A manager that hides cancelled rows from lists, choices and reverse relations.
 
     Foreign keys and the audit trail still reach them.
@@ -26,7 +26,7 @@ class StandingManager(models.Manager):
 class Cancellable(TrackedModel):
     """An abstract model whose rows are flagged as cancelled instead of being deleted.
 
-    Subclasses use `StandingManager` to hide the cancelled rows.
+    Subclasses use `UncancelledManager` to hide the cancelled rows.
     """
 
     is_cancelled = models.BooleanField("取消し", default=False, editable=False)
@@ -51,12 +51,12 @@ class OrganizationChangeQuerySet(TrackedQuerySet):
         """Filter to the uncancelled changes that take effect after `today`, and so can still be cancelled."""
         return self.filter(is_cancelled=False, on__gt=today)
 
-    def waiting_splits(self) -> Self:
+    def unprocessed_splits(self) -> Self:
         """Filter to the department splits whose dependent rows have not been moved yet.
 
         `registry.activities.transfers.splits` moves them.
         """
-        return self.filter(kind=ChangeKind.REORGANIZATION, is_cancelled=False, undo_log__has_key=SPLIT_WAITS)
+        return self.filter(kind=ChangeKind.REORGANIZATION, is_cancelled=False, undo_log__has_key=SPLIT_PENDING)
 
 
 class OrganizationChange(TrackedModel):

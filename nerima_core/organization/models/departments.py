@@ -16,7 +16,7 @@ from nerima_core.common.text import name_key
 from nerima_core.history.models import TrackedQuerySet
 from nerima_core.history.periods import PeriodQuerySet
 from nerima_core.history.write_context import Actor
-from nerima_core.organization.models.changes import Cancellable, StandingManager
+from nerima_core.organization.models.changes import Cancellable, UncancelledManager
 from nerima_core.organization.models.walking import reached
 from nerima_core.organization.scoping import DepartmentScoped
 
@@ -67,7 +67,7 @@ class Department(DepartmentScoped, Cancellable):
     )
     source_note = models.CharField("出典・注記", max_length=200, blank=True)
 
-    objects = StandingManager.from_queryset(DepartmentQuerySet)()
+    objects = UncancelledManager.from_queryset(DepartmentQuerySet)()
 
     class Meta:
         verbose_name = "組織"
@@ -180,7 +180,7 @@ class Succession(Cancellable):
     after = models.ForeignKey(Department, models.PROTECT, related_name="predecessions", verbose_name="承継後")
     on = models.DateField("承継日")
 
-    objects = StandingManager.from_queryset(TrackedQuerySet)()
+    objects = UncancelledManager.from_queryset(TrackedQuerySet)()
 
     class Meta:
         verbose_name = "組織の承継"

@@ -7,7 +7,7 @@ from django.db import models
 from django.db.models import F, Q
 
 from nerima_core.history.models import TrackedQuerySet
-from nerima_core.organization.models.changes import Cancellable, StandingManager
+from nerima_core.organization.models.changes import Cancellable, UncancelledManager
 from nerima_core.organization.models.walking import reached
 
 
@@ -18,7 +18,7 @@ class HandOver(Cancellable):
     after = models.ForeignKey("organization.User", models.PROTECT, related_name="taken_over", verbose_name="後任")
     on = models.DateField("引継ぎの日")
 
-    objects = StandingManager.from_queryset(TrackedQuerySet)()
+    objects = UncancelledManager.from_queryset(TrackedQuerySet)()
 
     class Meta:
         verbose_name = "引継ぎ"

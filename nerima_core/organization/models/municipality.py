@@ -123,7 +123,7 @@ class Ward(TrackedModel):
     @property
     def facts(self) -> Municipality:
         """This row's settings as the plain `Municipality` object that the rest of the application uses."""
-        return _facts({name: getattr(self, name) for name in _FACTS})
+        return _build_municipality({name: getattr(self, name) for name in _FACTS})
 
 
 class _JSONText(Func):
@@ -149,10 +149,10 @@ def facts_subquery() -> Subquery:
 
 def facts_from(column: str | None) -> Municipality:
     """Parse the JSON from `facts_subquery` into a Municipality. None gives the default settings."""
-    return _facts(dict(zip(_FACTS, json.loads(column), strict=True))) if column else Municipality()
+    return _build_municipality(dict(zip(_FACTS, json.loads(column), strict=True))) if column else Municipality()
 
 
-def _facts(values: dict[str, Any]) -> Municipality:
+def _build_municipality(values: dict[str, Any]) -> Municipality:
     """Build a Municipality from Ward field values.
 
     A blank `kind`, as in rows from earlier releases, is derived from the last character of the name.

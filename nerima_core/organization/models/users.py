@@ -17,7 +17,7 @@ from nerima_core.common import municipality
 from nerima_core.history.models import TrackedQuerySet, TrackedWrites, trail
 from nerima_core.history.periods import PeriodQuerySet
 from nerima_core.history.write_context import ActorText
-from nerima_core.organization.models.changes import Cancellable, StandingManager
+from nerima_core.organization.models.changes import Cancellable, UncancelledManager
 from nerima_core.organization.models.departments import Department, Succession, each_with_predecessors
 from nerima_core.organization.models.handovers import HandOver, with_forerunners
 from nerima_core.organization.models.municipality import facts_from, facts_subquery
@@ -268,7 +268,7 @@ class Assignment(Cancellable):
 
     is_proxy = False  # of an unsaved copy, by which the only officer acts for every department
 
-    objects = StandingManager.from_queryset(PeriodQuerySet)()
+    objects = UncancelledManager.from_queryset(PeriodQuerySet)()
 
     class Meta:
         verbose_name = "担当"

@@ -4,7 +4,7 @@ from nerima_core.organization.permissions.assessments import ASSESSMENTS
 from nerima_core.organization.permissions.audits import AUDITS
 from nerima_core.organization.permissions.complaints import COMPLAINTS
 from nerima_core.organization.permissions.councils import COUNCILS
-from nerima_core.organization.permissions.delegated_actions import with_whoever_is_given_it
+from nerima_core.organization.permissions.delegated_actions import with_delegated_grants
 from nerima_core.organization.permissions.disclosures import DISCLOSURES
 from nerima_core.organization.permissions.dispatches import DISPATCHES, with_office_head
 from nerima_core.organization.permissions.disposal import DISPOSALS
@@ -49,7 +49,7 @@ PARTS: dict[str, dict[str, Rule]] = {
     "exchange": EXCHANGE,
 }
 PARTS = {
-    app: {action: with_whoever_is_given_it(action, with_office_head(action, rule)) for action, rule in part.items()}
+    app: {action: with_delegated_grants(action, with_office_head(action, rule)) for action, rule in part.items()}
     for app, part in PARTS.items()
 }
 RULES: dict[str, Rule] = {action: rule for part in PARTS.values() for action, rule in part.items()}

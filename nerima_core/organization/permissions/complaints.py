@@ -12,7 +12,7 @@ OPEN, ANSWERED, CANCELLED = "open", "answered", "cancelled"
 
 _SEE = {**office(), Role.AUDITOR: ward()}
 _NOT_ERASED = office(OPEN, ANSWERED, CANCELLED)
-_STANDING = office(OPEN, ANSWERED)
+_NOT_CANCELLED = office(OPEN, ANSWERED)
 
 COMPLAINTS: dict[str, Rule] = {
     "complaint_list": Rule("苦情の一覧", _SEE),
@@ -27,16 +27,18 @@ COMPLAINTS: dict[str, Rule] = {
     "answer_complaint": Rule("苦情への回答の登録", office(OPEN), reverse="reopen_complaint"),
     "cancel_complaint": Rule("苦情の取消し", office(OPEN), needs_reason=True, reverse="reopen_complaint"),
     "reopen_complaint": Rule("対応の再開", office(ANSWERED, CANCELLED), needs_reason=True, reverse="answer_complaint"),
-    "refer_complaint": Rule("苦情の所管課への照会", _STANDING, reverse="cancel_complaint_referral"),
+    "refer_complaint": Rule("苦情の所管課への照会", _NOT_CANCELLED, reverse="cancel_complaint_referral"),
     "view_complaintreferral": Rule("苦情の照会の閲覧", {**dict.fromkeys(DEPARTMENT, own()), **office()}),
     "answer_complaint_referral": Rule(
-        "苦情の照会への回答", {**dict.fromkeys(DEPARTMENT, own(OPEN, ANSWERED)), **_STANDING}, only=EDITS
+        "苦情の照会への回答", {**dict.fromkeys(DEPARTMENT, own(OPEN, ANSWERED)), **_NOT_CANCELLED}, only=EDITS
     ),
-    "cancel_complaint_referral": Rule("苦情の照会の取消し", _STANDING, needs_reason=True, reverse="refer_complaint"),
-    "report_complaint_incident": Rule("苦情からの事故の報告", _STANDING, reverse="cancel_incident"),
-    "link_complaint_incident": Rule("苦情と事故の関連付け", _STANDING, only=EDITS),
-    "dismiss_complaint_leak": Rule("苦情の報告不要", _STANDING, needs_reason=True, reverse="undo_leak_dismissal"),
+    "cancel_complaint_referral": Rule(
+        "苦情の照会の取消し", _NOT_CANCELLED, needs_reason=True, reverse="refer_complaint"
+    ),
+    "report_complaint_incident": Rule("苦情からの事故の報告", _NOT_CANCELLED, reverse="cancel_incident"),
+    "link_complaint_incident": Rule("苦情と事故の関連付け", _NOT_CANCELLED, only=EDITS),
+    "dismiss_complaint_leak": Rule("苦情の報告不要", _NOT_CANCELLED, needs_reason=True, reverse="undo_leak_dismissal"),
     "undo_leak_dismissal": Rule(
-        "苦情の報告不要の取消し", _STANDING, needs_reason=True, reverse="dismiss_complaint_leak"
+        "苦情の報告不要の取消し", _NOT_CANCELLED, needs_reason=True, reverse="dismiss_complaint_leak"
     ),
 }

@@ -11,7 +11,7 @@ from nerima_core.organization.roles import Role
 
 # Maps the action that completes a piece of assigned work to the other actions that the work needs.
 # The IT section's staff get the same grants for them as a clerk.
-GIVEN = {
+ASSIGNED_WORK_ACTIONS = {
     "confirm_provision": ["object_to_provision", "undo_provider_answer"],
     "answer_survey": ["submit_survey", "survey_sheet_list", "view_surveysheet", "print_survey_sheet"],
     "answer_followup": ["view_followup", "undo_followup_answer"],
@@ -37,24 +37,24 @@ GIVEN = {
     ],
     "report_remedy": [],
 }
-OF_ITS_STAFF = {action for deed, others in GIVEN.items() for action in (deed, *others)}
+SECTION_STAFF_ACTIONS = {action for deed, others in ASSIGNED_WORK_ACTIONS.items() for action in (deed, *others)}
 # Answers that the office may enter for a department without accounts. It never approves or consents for one.
 _ANSWERS = {"answer_survey", "submit_survey", "answer_spread", "answer_referral", "record_remedy"}
 # A task with one of these actions falls to the office while no account of its department may perform the action.
-STOOD_IN_FOR = {
-    *GIVEN,
+OFFICE_FALLBACK_ACTIONS = {
+    *ASSIGNED_WORK_ACTIONS,
     *("approve_activity", "approve_personal_file", "approve_proposal", "approve_renewal", "approve_self_check"),
     *("submit_activity", "submit_personal_file", "submit_papers", "answer_inquiry", "decide_disposal"),
     *("approve_dispatch", "approve_plan_change"),
 }
 
 
-def with_whoever_is_given_it(action: str, rule: Rule) -> Rule:
+def with_delegated_grants(action: str, rule: Rule) -> Rule:
     """Return `rule` with the extra grants for work that is assigned to a department; other rules are unchanged.
 
     IT staff get the clerk's grant. For some answers, the office gets it too for departments without accounts.
     """
-    if action not in OF_ITS_STAFF or not (clerks := rule.grants.get(Role.CLERK)):
+    if action not in SECTION_STAFF_ACTIONS or not (clerks := rule.grants.get(Role.CLERK)):
         return rule
     office = {Role.OFFICE: Grant(Scope.UNSTAFFED, clerks.states, clerks.besides)} if action in _ANSWERS else {}
     return replace(rule, grants={Role.IT: clerks, **office, **rule.grants})

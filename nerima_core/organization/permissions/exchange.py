@@ -6,7 +6,7 @@ from nerima_core.organization.roles import Role
 # Importing registers from files. `exchange.registers` declares any further requirements of each register.
 _IMPORT = {role: ward() for role in (Role.OFFICE, Role.ADMIN, Role.SYSTEM)}
 # An import stuck in "applying" may be checked again once its process has died. The service verifies that.
-_LOOK = {
+_CHECK = {
     role: ward("uploaded", "ready", "asking", "wrong", "refused", "applying") for role in (Role.OFFICE, Role.ADMIN)
 }
 _MATCH = {role: ward("uploaded", "ready", "asking", "wrong", "refused") for role in (Role.OFFICE, Role.ADMIN)}
@@ -17,7 +17,7 @@ EXCHANGE = {
     "view_importrun": Rule("取込みの内容の閲覧", _IMPORT),
     "view_import": Rule("取込みの内容", _IMPORT),
     "import_errors": Rule("取込みの誤りの一覧", _IMPORT),
-    "check_import": Rule("取込みの確認", _LOOK, only=EDITS),
+    "check_import": Rule("取込みの確認", _CHECK, only=EDITS),
     "import_columns": Rule("取込みの列の対応", _MATCH, only=EDITS),
     "import_values": Rule("取込みの値の対応", _MATCH, only=EDITS),
     "operate_on_import": Rule("取込みの表の操作", _MATCH, only=EDITS),

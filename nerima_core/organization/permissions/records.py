@@ -278,7 +278,7 @@ _SEE_INQUIRY = {
     Role.AUDITOR: ward(),
     Role.SYSTEM: ward(),
 }
-_HAVE_A_HAND = {role: _SEE_INQUIRY[role] for role in (Role.CLERK, Role.HEAD, Role.OFFICE, Role.IT)}
+_INQUIRY_PARTIES = {role: _SEE_INQUIRY[role] for role in (Role.CLERK, Role.HEAD, Role.OFFICE, Role.IT)}
 _ASK = frozenset([*OPEN, *SETTLED, REJECTED])
 INQUIRIES = {
     "ask_inquiry": Rule(
@@ -303,9 +303,9 @@ INQUIRIES = {
         final=irreversible_actions.SENT,
     ),
     # Only the party that made the inquiry may perform these actions. The service checks that.
-    "ask_again": Rule("再度の照会", _HAVE_A_HAND, final=irreversible_actions.SENT),
-    "close_inquiry": Rule("照会の終了", _HAVE_A_HAND, reverse="reopen_inquiry"),
-    "reopen_inquiry": Rule("照会の終了の取消し", _HAVE_A_HAND, needs_reason=True, reverse="close_inquiry"),
+    "ask_again": Rule("再度の照会", _INQUIRY_PARTIES, final=irreversible_actions.SENT),
+    "close_inquiry": Rule("照会の終了", _INQUIRY_PARTIES, reverse="reopen_inquiry"),
+    "reopen_inquiry": Rule("照会の終了の取消し", _INQUIRY_PARTIES, needs_reason=True, reverse="close_inquiry"),
 }
 RECORDS |= INQUIRIES
 
@@ -366,7 +366,7 @@ RECORDS["confirm_data_categories"] = Rule(
 )
 
 # Later changes to a single record or partner, and the actions that undo them.
-_KEEP_PARTNERS = {Role.OFFICE: ward()}
+_MAINTAIN_PARTNERS = {Role.OFFICE: ward()}
 
 
 def _provider(*states: str) -> dict[Role, Grant]:
@@ -408,13 +408,13 @@ RECORDS |= {
         "記録票の移行の取消し", {Role.OFFICE: ward(MIGRATED)}, needs_reason=True, reverse="migrate_record"
     ),
     "succeed_partner": Rule(
-        "相手方の合併・承継の登録", _KEEP_PARTNERS, needs_reason=True, reverse="undo_partner_succession"
+        "相手方の合併・承継の登録", _MAINTAIN_PARTNERS, needs_reason=True, reverse="undo_partner_succession"
     ),
     "undo_partner_succession": Rule(
-        "相手方の合併・承継の取消し", _KEEP_PARTNERS, needs_reason=True, reverse="succeed_partner"
+        "相手方の合併・承継の取消し", _MAINTAIN_PARTNERS, needs_reason=True, reverse="succeed_partner"
     ),
     "undo_partner_rename": Rule(
-        "相手方の名称の変更の取消し", _KEEP_PARTNERS, needs_reason=True, reverse="edit_partner"
+        "相手方の名称の変更の取消し", _MAINTAIN_PARTNERS, needs_reason=True, reverse="edit_partner"
     ),
     "explain_late_filing": Rule(
         "事後届出の理由の入力",

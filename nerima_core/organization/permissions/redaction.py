@@ -10,12 +10,12 @@ from nerima_core.organization.roles import Role
 
 _RUNNING = (OPEN, DECIDED)
 # The head of the privacy office may act as the second checker, and sees a document once its copy is submitted.
-_HANDED_IN = Grant(Scope.ADDRESSED, frozenset(_RUNNING))
-_SEE = {Role.CLERK: own(), Role.HEAD: Grant(Scope.OWN, besides=_HANDED_IN), Role.OFFICE: ward()}
+_COPY_SUBMITTED = Grant(Scope.ADDRESSED, frozenset(_RUNNING))
+_SEE = {Role.CLERK: own(), Role.HEAD: Grant(Scope.OWN, besides=_COPY_SUBMITTED), Role.OFFICE: ward()}
 _EDIT = {Role.OFFICE: ward(*_RUNNING), Role.SYSTEM: ward(*_RUNNING)}
 _ATTACH = _EDIT | {Role.CLERK: own(*_RUNNING), Role.HEAD: own(*_RUNNING)}
-_SEE_COPY = {Role.HEAD: _HANDED_IN, Role.OFFICE: ward()}
-_CHECK = {Role.HEAD: _HANDED_IN, Role.OFFICE: ward(*_RUNNING)}
+_SEE_COPY = {Role.HEAD: _COPY_SUBMITTED, Role.OFFICE: ward()}
+_CHECK = {Role.HEAD: _COPY_SUBMITTED, Role.OFFICE: ward(*_RUNNING)}
 
 REDACTION: dict[str, Rule] = {
     "view_document": Rule("対象文書の原本と写しの閲覧", _SEE),

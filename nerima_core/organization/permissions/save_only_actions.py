@@ -13,11 +13,11 @@ _OTHERS = {
     *("answer_duties", "decide_publication", "number_proposal", "record_replies", "record_approval"),
     *("end_assessed_work", "assign_turn", "choose_mail", "choose_modules", "answer_cell", "record_distribution"),
 }
-_ACTS = {"edit_yearly_table"}  # saving also confirms the table against the current incidents
+_ALWAYS_RECORDED = {"edit_yearly_table"}  # saving also confirms the table against the current incidents
 
 
 def effect_of(action: str, rule: Rule) -> Effect:
     """Classify an action for the audit trail: SAVE if it only saves a form, LOOK if it only reads, otherwise ACT."""
-    if rule.only is EDITS and action not in _ACTS and (action.startswith(_PREFIXES) or action in _OTHERS):
+    if rule.only is EDITS and action not in _ALWAYS_RECORDED and (action.startswith(_PREFIXES) or action in _OTHERS):
         return Effect.SAVE
     return Effect.LOOK if rule.only is READS else Effect.ACT

@@ -29,7 +29,7 @@ _REQUEST = (
 _MINUTES = ("councils.Utterance.minutes", "councils.MinutesCorrection.minutes")
 _MEETING = ("councils.AgendaBlock.meeting", "councils.AgendaItem.meeting", "councils.Convocation.meeting")
 
-SHOWN: dict[str, tuple[str, ...]] = {
+VERSION_CHECKED_PARTS: dict[str, tuple[str, ...]] = {
     **dict.fromkeys(["submit_activity", "submit_personal_file", "approve_activity", "approve_personal_file"], _FILING),
     **dict.fromkeys(["register_activity", "register_personal_file"], _FILING),
     "publish_file_entry": ("file_register.PersonalFileVersion.file", "file_register.FileCount.file"),

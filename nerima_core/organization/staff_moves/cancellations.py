@@ -25,7 +25,7 @@ from nerima_core.organization.staff_moves.undo_log import entered_at, entries, v
 # Restores a higher app's rows. Takes {ended department id: successor ids}, the change's date and the write context.
 Reverser = Callable[[Mapping[int, set[int]], date, WriteContext], None]
 _REVERSERS: list[Reverser] = []
-SHOWN = 3
+MAX_NAMED_ROWS = 3
 
 
 def register(reverser: Reverser) -> None:
@@ -37,7 +37,7 @@ def register(reverser: Reverser) -> None:
         _REVERSERS.append(reverser)
 
 
-def obstacle(change: OrganizationChange, today: date) -> str:
+def cancellation_blocker(change: OrganizationChange, today: date) -> str:
     """Return why `change` cannot be cancelled, or "" if no reason is known before trying."""
     if change.is_cancelled:
         return f"{change}は、既に取り消されています。"
@@ -59,7 +59,7 @@ def cancel_change(change: OrganizationChange, *, actor: Actor, reason: str) -> l
     write, today = WriteContext(actor, change.cancel_action, reason), timezone.localdate()
     rules.require_action(actor, write.action)
     change = OrganizationChange.objects.select_for_update().get(pk=change.pk)
-    if why := obstacle(change, today):
+    if why := cancellation_blocker(change, today):
         raise DomainError(why)
     change.is_cancelled = True
     change.save_as(actor, action=write.action, reason=reason)
@@ -89,12 +89,12 @@ def _restore_roles(change: OrganizationChange, today: date, write: WriteContext)
     rows |= {row.pk: row for row in staff.rows}
     created = [rows[pk] for pk, entry in logged.items() if entry["before"] is None]
     # A user who has since been moved elsewhere must not get the old role back.
-    gone, leavers = {row.user_id for row in created if row.is_cancelled}, _moved_on(change)
-    written = _merge_carried(change, staff) if change.kind == ChangeKind.REORGANIZATION else set()
+    gone, leavers = {row.user_id for row in created if row.is_cancelled}, _users_moved_later(change)
+    written = _merge_continuations(change, staff) if change.kind == ChangeKind.REORGANIZATION else set()
     left = []
     for row, entry in ((rows[pk], entry) for pk, entry in logged.items() if rows[pk] not in written):
         if entry["before"] is None:
-            _require_unbegun(row, today)
+            _require_not_started(row, today)
             written |= set() if row.is_cancelled else {row}
             row.is_cancelled = True
             continue
@@ -117,13 +117,13 @@ def _has(row: Assignment, values: Mapping[str, Any], names: Iterable[str]) -> bo
     return all(values_of(row, Assignment)[name] == values[name] for name in names)
 
 
-def _moved_on(change: OrganizationChange) -> set[int]:
+def _users_moved_later(change: OrganizationChange) -> set[int]:
     """Return the ids of the users whose role assignments were ended by staff moves entered after `change`."""
     later = OrganizationChange.objects.filter(pk__gt=change.pk, kind=ChangeKind.MOVES, is_cancelled=False)
     return {pk for other in later for pk in other.undo_log["leavers"]}
 
 
-def _merge_carried(change: OrganizationChange, staff: Staff) -> set[Assignment]:
+def _merge_continuations(change: OrganizationChange, staff: Staff) -> set[Assignment]:
     """Rejoin each role assignment that the reorganisation cut short with its continuation, which is marked cancelled.
 
     This includes assignments entered after the reorganisation. Return both rows of each pair, without saving them.
@@ -143,7 +143,7 @@ def _merge_carried(change: OrganizationChange, staff: Staff) -> set[Assignment]:
     return {row for pair in merged for row in pair}
 
 
-def _require_unbegun(row: Assignment, today: date) -> None:
+def _require_not_started(row: Assignment, today: date) -> None:
     if not row.is_cancelled and (row.valid_from or date.min) <= today:
         raise DomainError(
             f"担当「{row}」は、開始日が変更され、既に始まっています。担当の編集で開始日を元に戻してから、取り消してください。"
@@ -186,7 +186,7 @@ def _require_unused(created: list[Department], on: date, actor: Actor) -> None:
     for share in reassignment.shares() if ids else ():
         rows = share.affected(ids, on)
         if count := rows.count():
-            readable = rules.permitted(rows, actor, share.view)[:SHOWN] if share.view else ()
+            readable = rules.permitted(rows, actor, share.view)[:MAX_NAMED_ROWS] if share.view else ()
             found.append(f"{share.label} {count:,}件{_named(map(share.text, readable))}")
     if found:
         raise DomainError(

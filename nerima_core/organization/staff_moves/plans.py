@@ -275,7 +275,7 @@ class Plan:
         named = {after for after, before, on in self._handed if (before, on) == (user.pk, self.on)}
         return self.on > timezone.localdate() and bool(named - {successor.pk})
 
-    def _after(self) -> list[Assignment]:
+    def _resulting_assignments(self) -> list[Assignment]:
         """Return the role assignments that will be in force on the move date, without stand-ins or users out of
         service.
         """
@@ -291,7 +291,7 @@ class Plan:
         Only departments that someone leaves or joins, or that begin on the move date, are checked.
         """
         holders: dict[tuple[int, str], dict[int, str]] = defaultdict(dict)
-        for row in self._after():
+        for row in self._resulting_assignments():
             holders[row.department_id, row.role][row.user_id] = row.user.name
         rows = [row for person in self.people for row in (*person.ending, *person.beginning)]
         ended = {(row.department_id, row.role) for row in rows if row.pk and not row.stands_in_for_id}

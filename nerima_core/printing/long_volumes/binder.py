@@ -50,7 +50,7 @@ class Binder:
             self._output_intents = self._output_intents or copier.include(source.Root.OutputIntents)
             self._fonts.take_from(copier)
             pages = [page.obj for page in source.pages]
-            tagged_pdf_merge.shift_owners(pages, len(self._owners))
+            tagged_pdf_merge.shift_struct_parents(pages, len(self._owners))
             for page in pages:
                 page.Parent = copier.reference(self._page_tree)
                 section.pages.append(copier.include(page))
@@ -61,13 +61,13 @@ class Binder:
             section.tags.append(copier.include(tree.K[0]))
             copier.write()
 
-    def destination(self, line: batch.Listed, copier: Copier) -> Array:
+    def destination(self, line: batch.ContentsLine, copier: Copier) -> Array:
         return Array([copier.reference(self.sheets.pages[line.page - 1]), Name.Fit])
 
-    def finish(self, title: str, lines: Sequence[batch.Listed]) -> None:
+    def finish(self, title: str, lines: Sequence[batch.ContentsLine]) -> None:
         with pikepdf.new() as frame:
             copier = Copier(frame, self._file)
-            tagged_pdf_merge.describe(frame, title, self._claims)
+            tagged_pdf_merge.set_metadata(frame, title, self._claims)
             with frame.open_outline() as outline:
                 first_page = copier.reference(self.contents.pages[0])
                 outline.root.append(pikepdf.OutlineItem("目次", Array([first_page, Name.Fit])))

@@ -11,7 +11,7 @@ from nerima_core.common import progress
 from nerima_core.printing import batch, pdf
 from nerima_core.printing.long_volumes.binder import Binder
 from nerima_core.printing.stamps import stamp
-from nerima_core.printing.tagged_pdf_merge import Gatherer
+from nerima_core.printing.tagged_pdf_merge import PdfMerger
 
 SHEETS_AT_ONCE = 50
 LINES_AT_ONCE = 200  # lines of the table of contents
@@ -22,7 +22,7 @@ PrintedSheet = tuple[batch.VolumeEntry, Path]
 def write(file: IO[bytes], sheets: Sequence[PrintedSheet], heading: batch.Heading) -> None:
     """Write a PDF volume of `sheets` (at least one) to an empty file. The same sheets give the same bytes."""
     binder = Binder(file)
-    lines: list[batch.Listed] = []
+    lines: list[batch.ContentsLine] = []
     for chunk in batched(sheets, SHEETS_AT_ONCE):
         progress.report()
         lines += _add_sheets(binder, chunk, heading.title)
@@ -33,11 +33,13 @@ def write(file: IO[bytes], sheets: Sequence[PrintedSheet], heading: batch.Headin
     binder.finish(heading.title, lines)
 
 
-def _add_sheets(binder: Binder, sheets: Sequence[PrintedSheet], title: str) -> list[batch.Listed]:
+def _add_sheets(binder: Binder, sheets: Sequence[PrintedSheet], title: str) -> list[batch.ContentsLine]:
     first_page = len(binder.sheets.pages) + 1
     with pikepdf.new() as joined:
-        gatherer = Gatherer(joined)
-        lines = [batch.Listed(entry, first_page + gatherer.append(path.read_bytes()).start) for entry, path in sheets]
+        gatherer = PdfMerger(joined)
+        lines = [
+            batch.ContentsLine(entry, first_page + gatherer.append(path.read_bytes()).start) for entry, path in sheets
+        ]
         content = gatherer.write(title)
     with binder.adding(content, binder.sheets) as copier:
         pages = list(copier.source.pages)
@@ -46,7 +48,7 @@ def _add_sheets(binder: Binder, sheets: Sequence[PrintedSheet], title: str) -> l
     return lines
 
 
-def _contents(heading: batch.Heading, lines: Sequence[batch.Listed]) -> Iterator[bytes]:
+def _contents(heading: batch.Heading, lines: Sequence[batch.ContentsLine]) -> Iterator[bytes]:
     """Yield the table of contents as a series of small PDFs.
 
     The last page of each PDF is moved to the next one, so that no page in between is left half empty.
@@ -59,6 +61,6 @@ def _contents(heading: batch.Heading, lines: Sequence[batch.Listed]) -> Iterator
         if end < len(lines) and len(document.pages) > 1:
             document = document.copy(document.pages[:-1])
             end = 1 + max(int(link[1].removeprefix(batch.LINK)) for page in document.pages for link in page.links)
-        yield pdf.written(document)
+        yield pdf.write_pages(document)
         start = end
         first_page += len(document.pages)

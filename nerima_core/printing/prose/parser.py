@@ -70,7 +70,7 @@ def read(text: str) -> list[Block]:
     for line in _lines(text):
         block = _block(text, line)
         if block.kind is BlockKind.TABLE and blocks and blocks[-1].kind is BlockKind.TABLE:
-            blocks[-1] = _joined(blocks[-1], block)
+            blocks[-1] = _append_row(blocks[-1], block)
         else:
             blocks.append(block)
     return blocks
@@ -92,7 +92,7 @@ def figure_names(text: str) -> list[str]:
     return list(dict.fromkeys(filter(None, map(figure_name, text.split("\n")))))
 
 
-def width(marker: str) -> int:
+def marker_width(marker: str) -> int:
     """Return a list item's hanging indent: the width of its marker in full-width characters, from 1 to 4."""
     halves = sum(2 if unicodedata.east_asian_width(char) in "WFA" else 1 for char in marker)
     return min(4, max(1, (halves + 1) // 2))
@@ -130,7 +130,7 @@ def _cells(line: str, start: int) -> list[list[Span]]:
     return cells
 
 
-def _joined(table: Block, more: Block) -> Block:
+def _append_row(table: Block, more: Block) -> Block:
     """Return `table` with the row of `more` appended.
 
     A row with an empty first cell instead adds a line to the cells above, unless those are the first row or differ in

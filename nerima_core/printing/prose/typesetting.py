@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from django.utils.safestring import SafeString
 
 from nerima_core.printing import text_diff
-from nerima_core.printing.prose.parser import Block, BlockKind, Span, figure_name, read, width, words
+from nerima_core.printing.prose.parser import Block, BlockKind, Span, figure_name, marker_width, read, words
 from nerima_core.printing.text_diff import Run
 
 
@@ -40,7 +40,7 @@ class TypesetBlock:
         ]
 
 
-def pieces(text: str, baseline: str | None = None) -> list[TypesetBlock]:
+def typeset_blocks(text: str, baseline: str | None = None) -> list[TypesetBlock]:
     """Parse the cleaned `text` into blocks for rendering, marking what differs from `baseline` if one is given."""
     runs = text_diff.runs(text, baseline)
     return [_piece(text, block, runs) for block in read(text)]
@@ -66,6 +66,6 @@ def _cut(runs: Sequence[Run], span: Span) -> list[Run]:
 def _piece(text: str, block: Block, runs: Sequence[Run]) -> TypesetBlock:
     if block.kind is BlockKind.TABLE:
         return TypesetBlock("table", rows=[[[_cut(runs, line) for line in cell] for cell in row] for row in block.rows])
-    hang = width(words(text, block.span)[: block.marker]) if block.kind is BlockKind.ITEM else 0
+    hang = marker_width(words(text, block.span)[: block.marker]) if block.kind is BlockKind.ITEM else 0
     figure = figure_name(words(text, block.span)) if block.kind is BlockKind.FIGURE else ""
     return TypesetBlock(block.kind.value, _cut(runs, block.span), hang, figure=figure)

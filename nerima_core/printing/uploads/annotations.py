@@ -31,7 +31,7 @@ def draw_annotations(pdf: pikepdf.Pdf, page: pikepdf.Page, layers: Layers) -> No
     """Flatten the page's visible annotations into its content, and remove all annotations except plain links."""
     shown = [annotation for annotation in members(page.obj.get("/Annots")) if is_shown(annotation, layers)]
     forms: list[tuple[Object, Matrix]] = []
-    for is_left_to_reader, group in groupby(shown, lambda annotation: _is_left_to_reader(pdf, annotation)):
+    for is_left_to_reader, group in groupby(shown, lambda annotation: _needs_generated_appearance(pdf, annotation)):
         if is_left_to_reader:
             forms.append(_drawn_by_poppler(pdf, page, list(group)))
         else:
@@ -84,7 +84,7 @@ def with_inherited(annotation: Object) -> Dictionary:
     return Dictionary({key: value for key, value in entries.items() if value is not None})
 
 
-def _is_left_to_reader(pdf: pikepdf.Pdf, annotation: Object) -> bool:
+def _needs_generated_appearance(pdf: pikepdf.Pdf, annotation: Object) -> bool:
     """Return whether the annotation has no usable stored appearance, so that the PDF viewer must generate one.
 
     Some programs store only a box's colour or a field's value.

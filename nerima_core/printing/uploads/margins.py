@@ -25,7 +25,7 @@ _PAGES_AT_ONCE = 50
 _SECONDS = 120
 
 
-def make_room(pdf: pikepdf.Pdf, content: bytes) -> None:
+def make_room_for_stamps(pdf: pikepdf.Pdf, content: bytes) -> None:
     """Shrink, in place, each page of `pdf` that has content under the packet's stamps.
 
     `content` is the bytes of `pdf`.

@@ -68,7 +68,7 @@ def for_packet(name: str, content: bytes, *, is_stamped: bool) -> bytes:
         if not is_stamped:
             return shown
         with pikepdf.open(BytesIO(shown)) as pdf:
-            margins.make_room(pdf, shown)
+            margins.make_room_for_stamps(pdf, shown)
             return to_bytes(pdf)
 
     key = pdf_cache.key_of(["upload", sha256(content).hexdigest(), str(is_stamped)])

@@ -30,7 +30,7 @@ def element(tag: str, *children: Any, **attributes: object) -> Any:
     return made
 
 
-def fonts(name: str) -> Any:
+def fonts_element(name: str) -> Any:
     """Return an `rFonts` element that sets the font `name` for all scripts, including symbols such as ①, ○ and □."""
     return element("rFonts", ascii=name, eastAsia=name, hAnsi=name, cs=name, hint="eastAsia")
 
@@ -86,7 +86,7 @@ def _template() -> bytes:
 def _set_defaults(styles: Any) -> None:
     size = round(BODY_SIZE * 2)
     language = element("lang", val=LANGUAGE, eastAsia=LANGUAGE)
-    font = element("rPr", fonts(MINCHO), element("sz", val=size), element("szCs", val=size), language)
+    font = element("rPr", fonts_element(MINCHO), element("sz", val=size), element("szCs", val=size), language)
     # Turn off Word's automatic spacing around digits and Latin letters, which the column widths do not allow for.
     paragraph = element("pPr", element("autoSpaceDE", val=0), element("autoSpaceDN", val=0))
     styles.find(qn("w:docDefaults"))[:] = [element("rPrDefault", font), element("pPrDefault", paragraph)]
@@ -97,7 +97,7 @@ def _set_styles(styles: Any) -> None:
         if style.name not in _KEPT_STYLES:
             style.delete()
     normal = styles["Normal"]
-    normal.element.get_or_add_rPr().append(fonts(MINCHO))
+    normal.element.get_or_add_rPr().append(fonts_element(MINCHO))
     normal.font.size = Pt(BODY_SIZE)
     normal.paragraph_format.widow_control = True
     normal.paragraph_format.line_spacing = Pt(BODY_SIZE * LINE_HEIGHT)
@@ -106,7 +106,7 @@ def _set_styles(styles: Any) -> None:
         heading = styles.add_style(f"Heading {level}", WD_STYLE_TYPE.PARAGRAPH, builtin=True)
         heading.base_style = heading.next_paragraph_style = normal
         heading.element.get_or_add_pPr().append(element("outlineLvl", val=level - 1))
-        heading.element.get_or_add_rPr().append(fonts(MINCHO))
+        heading.element.get_or_add_rPr().append(fonts_element(MINCHO))
         heading.quick_style = heading.paragraph_format.keep_with_next = True
         heading.font.color.rgb = RGBColor(0, 0, 0)
     for name, alignment in (("Header", WD_ALIGN_PARAGRAPH.RIGHT), ("Footer", WD_ALIGN_PARAGRAPH.CENTER)):

@@ -79,13 +79,13 @@ def points(value: str, size: float, whole: float = 0) -> float:
     return float(found[1]) * {**_POINTS, "em": size, "%": whole / 100}[found[2]] if found else 0
 
 
-def writable(text: str) -> str:
+def strip_unwritable(text: str) -> str:
     return _UNWRITABLE.sub("", text)
 
 
-def styled(fragment: str) -> Node:
+def parse_styled(fragment: str) -> Node:
     """Parse an HTML fragment, apply the sheets' CSS, and return its body node."""
-    body = tinyhtml5.parse(f"<!doctype html>{writable(fragment)}", namespace_html_elements=False).find("body")
+    body = tinyhtml5.parse(f"<!doctype html>{strip_unwritable(fragment)}", namespace_html_elements=False).find("body")
     for row in body.iterfind(".//tr[@class='long']"):
         _unfold(row)
     return _node(cssselect2.ElementWrapper.from_html_root(body), Node())
@@ -116,12 +116,12 @@ def _node(element: Any, parent: Node) -> Node:
     # Resolve inherited lengths to points, so that they keep the font size of the element that set them.
     style |= {name: f"{points(style[name], size):f}pt" for name in _INHERITED_LENGTHS}
     source = element.etree_element
-    node = Node(source.tag, source.attrib, size, style, [writable(source.text or "")])
+    node = Node(source.tag, source.attrib, size, style, [strip_unwritable(source.text or "")])
     children = element.iter_children()
     for child in source:
         if isinstance(child.tag, str) and (found := _node(next(children), node)).get("display") != "none":
             node.children.append(found)
-        node.children.append(writable(child.tail or ""))
+        node.children.append(strip_unwritable(child.tail or ""))
     return node
 
 

@@ -5,7 +5,7 @@ from io import BytesIO
 
 from nerima_core.printing.pdf import Pictures
 from nerima_core.printing.word.blank import LANGUAGE, TEXT_WIDTH, new_document
-from nerima_core.printing.word.cascade import Node, styled, writable
+from nerima_core.printing.word.cascade import Node, parse_styled, strip_unwritable
 from nerima_core.printing.word.flow import blocks_of
 from nerima_core.printing.word.writer import Writer
 
@@ -21,13 +21,13 @@ def as_docx(
     `number` is printed in the header after the first page, and defaults to the first `data-number` attribute. `title`
     defaults to the first h1.
     """
-    body = styled(fragment)
-    number = writable(number) or _number_in(body)
+    body = parse_styled(fragment)
+    number = strip_unwritable(number) or _number_in(body)
     document = new_document(f"{number}（つづき）" if number else "")
     Writer(document, pictures or {}).write(blocks_of(body, TEXT_WIDTH))
     properties = document.core_properties
-    properties.title = writable(title or _title_in(body))[:_LONGEST_PROPERTY]
-    properties.author = properties.last_modified_by = writable(author)[:_LONGEST_PROPERTY]
+    properties.title = strip_unwritable(title or _title_in(body))[:_LONGEST_PROPERTY]
+    properties.author = properties.last_modified_by = strip_unwritable(author)[:_LONGEST_PROPERTY]
     properties.created = properties.modified = datetime.combine(day, time(), UTC)
     properties.language, properties.comments = LANGUAGE, ""
     document.save(content := BytesIO())

@@ -14,7 +14,7 @@ from nerima_core.printing.word.inline import font_of, paragraph_of
 
 _BLOCKS = ("block", "flex", "grid", "table")
 # Word clips an unbreakable row that is taller than the page, so only content well under a page is kept together.
-_MOST_HELD = 130 * MM
+_MAX_UNBROKEN_HEIGHT = 130 * MM
 _TALLEST_PICTURE = 200 * MM
 
 
@@ -64,7 +64,7 @@ def _content(node: Node, room: Room) -> list[Block]:
                 blocks += _block(child, room)
         elif (paragraph := paragraph_of(node, children)).runs:
             if paragraph.level and sum(run.width for run in paragraph.runs) + paragraph.first_line > room.width:
-                _close_up(paragraph)  # a title keeps its letter spacing only if it fits on one line
+                _remove_letter_spacing(paragraph)  # a title keeps its letter spacing only if it fits on one line
             blocks.append(replace(paragraph, left=room.left, right=room.right))
     return blocks
 
@@ -85,7 +85,7 @@ def _block(node: Node, outer: Room) -> list[Block]:
     last.keeps_with_next |= node.get("break-after") == "avoid"
     if node.tag != "table":
         _frame(node, blocks)
-    if node.get("break-inside") == "avoid" and height_of(blocks, room.whole) < _MOST_HELD:
+    if node.get("break-inside") == "avoid" and height_of(blocks, room.whole) < _MAX_UNBROKEN_HEIGHT:
         _hold_together(blocks)
     return blocks
 
@@ -186,7 +186,7 @@ def _table(node: Node, room: Room) -> list[Block]:
             blocks = [] if slot.merge == "continue" else _cell(slot.cell, width, beside)
             made.cells.append(Cell(blocks, end - start, slot.merge, slot.cell.get("vertical-align") == "middle"))
             made.height = max(made.height, height_of(blocks, width))
-        made.is_whole = row.node.get("break-inside") == "avoid" and made.height < _MOST_HELD
+        made.is_whole = row.node.get("break-inside") == "avoid" and made.height < _MAX_UNBROKEN_HEIGHT
         table.rows.append(made)
     for caption in captions:
         caption.keeps_with_next = True
@@ -202,12 +202,12 @@ def _cell(node: Node, width: float, padding: float) -> list[Block]:
             continue
         if block.font.spacing:  # Word's distributed alignment (均等割り付け) spreads a label even after it is edited.
             block.align = "distribute"
-            _close_up(block)
+            _remove_letter_spacing(block)
         elif block.align == "start":  # a label that just fills its column would wrap
             block.right = 0
     return blocks
 
 
-def _close_up(paragraph: Paragraph) -> None:
+def _remove_letter_spacing(paragraph: Paragraph) -> None:
     paragraph.font = replace(paragraph.font, spacing=0)
     paragraph.runs = [Run(run.text, replace(run.font, spacing=0)) for run in paragraph.runs]

@@ -12,7 +12,7 @@ from docx.oxml.ns import qn
 from docx.shared import Pt
 
 from nerima_core.printing.pdf import PICTURE
-from nerima_core.printing.word.blank import GOTHIC, element, fonts
+from nerima_core.printing.word.blank import GOTHIC, element, fonts_element
 from nerima_core.printing.word.blocks import LINE_HEIGHT, Block, Font, Paragraph, Picture, Run, Table, WordTableRow
 from nerima_core.printing.word.cascade import BODY_SIZE
 
@@ -171,7 +171,7 @@ def _run(paragraph: Any, run: Run, usual: Font) -> None:
     made, font = paragraph.add_run(run.text), run.font
     # Add these first and in schema order. python-docx then inserts its own properties at the right positions.
     if font.is_gothic:
-        made.element.get_or_add_rPr().append(fonts(GOTHIC))
+        made.element.get_or_add_rPr().append(fonts_element(GOTHIC))
     if font.spacing:
         made.element.get_or_add_rPr().append(element("spacing", val=Pt(font.spacing).twips))
     if font.is_boxed:

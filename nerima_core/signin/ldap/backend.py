@@ -66,7 +66,7 @@ class LdapBackend:
             methods.record_directory_states(dict.fromkeys(users, comparison.state_of(entries)))
             if not entries:
                 return None  # the next backend rejects an account that was once in the directory
-            code = directory.refusal(entries[0], password) if users and len(entries) == 1 else ""
+            code = directory.password_error_code(entries[0], password) if users and len(entries) == 1 else ""
         except directory.Unavailable as error:
             logger.error("the LDAP directory is unavailable (%s); doctor names the cause", error)
             if user and user.may_have_local_password and user.has_usable_password() and Role.ADMIN in user.roles_today:

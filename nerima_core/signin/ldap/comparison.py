@@ -52,7 +52,7 @@ def compare_for_list() -> None:
         _compare_unless_down(User.objects.all() if is_due else User.objects.filter(directory_state=""))
 
 
-def ends_session(request: HttpRequest, user: User) -> bool:
+def must_end_session(request: HttpRequest, user: User) -> bool:
     """Return whether the session must end because the user's LDAP account is disabled or missing.
 
     The directory is queried again when a check is due. During an outage the last stored answer applies.

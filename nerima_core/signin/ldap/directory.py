@@ -50,7 +50,7 @@ class DirectoryAccount:
     hides_flags: bool = False  # Active Directory does not let the bind account see whether it is disabled
 
 
-def setting_faults() -> list[str]:
+def setting_errors() -> list[str]:
     """Return an error message for each problem with the LDAP configuration; empty if LDAP is not configured."""
     if not settings.LDAP_SERVER:
         return []
@@ -81,23 +81,23 @@ def find_each(usernames: Sequence[str]) -> dict[str, list[DirectoryAccount]]:
     """
     found: dict[str, list[DirectoryAccount]] = {}
     for start in range(0, len(usernames), _NAMES_A_CONNECTION):
-        found |= _ask(partial(_search_each, usernames=usernames[start : start + _NAMES_A_CONNECTION]))
+        found |= _query_servers(partial(_search_each, usernames=usernames[start : start + _NAMES_A_CONNECTION]))
     return found
 
 
 def has_accounts(usernames: Sequence[str] = (), *, url: str = "") -> bool:
     """Return whether the base DN contains one of `usernames`, or any account if none are given. Raises Unavailable."""
-    return _ask(lambda server: _holds_any(_as_reader(server), usernames), url)
+    return _query_servers(lambda server: _has_any_account(_as_reader(server), usernames), url)
 
 
-def refusal(entry: DirectoryAccount, password: str) -> str | None:
+def password_error_code(entry: DirectoryAccount, password: str) -> str | None:
     """Check the password against LDAP, and return None if it is accepted.
 
     Otherwise return Active Directory's `data` error code, or "" if there is none. Raises Unavailable.
     """
     if entry.is_disabled or not password:  # LDAP accepts an empty password, as an anonymous bind
         return ""
-    return _ask(lambda server: _bind(server, entry.dn, password))
+    return _query_servers(lambda server: _bind(server, entry.dn, password))
 
 
 def _as_reader(server: Any) -> Any:
@@ -108,12 +108,12 @@ def _as_reader(server: Any) -> Any:
 def _search_each(server: Any, usernames: Sequence[str]) -> dict[str, list[DirectoryAccount]]:
     reader = _as_reader(server)
     found = {name: _search(reader, [name]) for name in usernames}
-    if not any(found.values()) and not _holds_any(reader):
+    if not any(found.values()) and not _has_any_account(reader):
         raise EmptyBase("NO_ACCOUNTS")
     return found
 
 
-def _holds_any(server: Any, usernames: Sequence[str] = ()) -> bool:
+def _has_any_account(server: Any, usernames: Sequence[str] = ()) -> bool:
     import ldap
 
     try:
@@ -164,14 +164,14 @@ def _bind(server: Any, dn: str, password: str) -> str | None:
     return None
 
 
-def _ask[T](question: Callable[[Any], T], only: str = "") -> T:
+def _query_servers[T](question: Callable[[Any], T], only: str = "") -> T:
     """Call `question` with a connection to each LDAP server in turn, and return the first result.
 
     `only` restricts it to the server with that URL. Raises Unavailable if all fail.
     Each attempt runs in a child process, which can be killed: libldap's timeouts cover neither the DNS lookup nor the
     TLS handshake, and a thread that hangs there would keep a processor busy for good.
     """
-    if faults := setting_faults():
+    if faults := setting_errors():
         raise Unavailable(faults[0])
     import ldap  # noqa: F401  once here, and not in each child
 
@@ -179,7 +179,7 @@ def _ask[T](question: Callable[[Any], T], only: str = "") -> T:
     processes = multiprocessing.get_context("fork")
     for url in urls:
         reader, writer = processes.Pipe(duplex=False)
-        child = processes.Process(target=_answer, args=(url, question, writer))
+        child = processes.Process(target=_query_in_child, args=(url, question, writer))
         with reader, writer:
             child.start()
             has_answered = reader.poll(min(TIMEOUT, TOTAL_TIMEOUT / len(urls)))
@@ -192,7 +192,7 @@ def _ask[T](question: Callable[[Any], T], only: str = "") -> T:
     raise failure
 
 
-def _answer[T](url: str, question: Callable[[Any], T], pipe: Connection) -> None:
+def _query_in_child[T](url: str, question: Callable[[Any], T], pipe: Connection) -> None:
     import ldap
 
     signal.signal(signal.SIGALRM, signal.SIG_DFL)

@@ -32,7 +32,7 @@ _NUMBER = re.compile(r"(-?[0-9]{1,15})[件人回枚]?")
 _YEAR = re.compile(r"[1-8][0-9]{3}")
 
 
-class Unreadable(ValueError):
+class InvalidCondition(ValueError):
     """Raised for an invalid filter condition. Its message tells the user why."""
 
 
@@ -111,7 +111,7 @@ class Condition:
         return [part for part in (among, words and f"{words}を含む", "".join(limits)) if part]
 
 
-def names_of(column: str) -> list[str]:
+def parameter_names_of(column: str) -> list[str]:
     """Return the names of the query parameters that make up a column's filter condition."""
     return [f"{PREFIX}{column}{part}" for part in PARTS]
 
@@ -125,16 +125,18 @@ def column_in(parameter: str) -> str:
 
 def read_condition(facet: Facet, query: QueryDict) -> Condition:
     """Parse the column's filter condition from the query string. Raises Unreadable if it is invalid."""
-    values, has, start, end, empty = ([one for one in query.getlist(n) if one] for n in names_of(facet.column.name))
+    values, has, start, end, empty = (
+        [one for one in query.getlist(n) if one] for n in parameter_names_of(facet.column.name)
+    )
     words = " ".join(has).split()
     is_wordy = facet.kind in (ColumnKind.TEXT, ColumnKind.LONG_TEXT, ColumnKind.CHOICE) and not facet.labels
     if (words and not is_wordy) or set(empty) - {"0", "1"} or any("\0" in one for one in (*values, *words)):
-        raise Unreadable("この項目には使用できない条件です。")
+        raise InvalidCondition("この項目には使用できない条件です。")
     if len(values) > _MOST_VALUES or len(" ".join(words)) > _LONGEST:
-        raise Unreadable(f"選択できる値は{_MOST_VALUES}個まで、入力できる語句は{_LONGEST}文字までです。")
+        raise InvalidCondition(f"選択できる値は{_MOST_VALUES}個まで、入力できる語句は{_LONGEST}文字までです。")
     lowest, highest = (_limit(facet, texts[-1], at) if texts else None for at, texts in enumerate((start, end)))
     if lowest is not None and highest is not None and highest < lowest:
-        raise Unreadable("範囲の終わりが、始めより前になっています。")
+        raise InvalidCondition("範囲の終わりが、始めより前になっています。")
     tokens = tuple(dict.fromkeys(_checked(facet, token) for value in values for token in _tokens_for(facet, value)))
     blanks = tuple(token for token, text in ((EMPTY, "1"), (FILLED, "0")) if text in empty)
     return Condition(facet, tokens, tuple(words), lowest, highest, blanks)
@@ -161,7 +163,7 @@ def _checked(facet: Facet, token: str) -> str:
             facet.is_text and facet.kind not in (ColumnKind.YES_NO, ColumnKind.LONG_TEXT)
         )
     if not is_known:
-        raise Unreadable("選択肢にない値です。")
+        raise InvalidCondition("選択肢にない値です。")
     return token
 
 
@@ -173,17 +175,17 @@ def _limit(facet: Facet, text: str, side: int) -> Any:
     if facet.kind is ColumnKind.NUMBER:
         return _number(text)
     if facet.kind not in DAYS:
-        raise Unreadable("この項目には、範囲を指定できません。")
+        raise InvalidCondition("この項目には、範囲を指定できません。")
     try:
         day = wareki.parse(text[:MAX_TYPED])
     except wareki.DateTextError as error:
-        raise Unreadable(str(error)) from error
+        raise InvalidCondition(str(error)) from error
     if (limit := (day.start, day.end)[side]) is None:
-        raise Unreadable("日付は、「R8.4.1」「令和8年4月」「令和8年度」のように入力します。")
+        raise InvalidCondition("日付は、「R8.4.1」「令和8年4月」「令和8年度」のように入力します。")
     return limit
 
 
 def _number(text: str) -> int:
     if not (found := _NUMBER.fullmatch(unicodedata.normalize("NFKC", text).replace(",", "").strip())):
-        raise Unreadable("整数で入力します。")
+        raise InvalidCondition("整数で入力します。")
     return int(found[1])

@@ -89,7 +89,7 @@ def stored_facet(column: Column, rows: QuerySet[Any]) -> Facet | None:
         return _derived(column, column.value, rows)
     if not declared:
         return None
-    return _typed(column, F(declared) if isinstance(declared, str) else declared, rows)
+    return _facet_for_expression(column, F(declared) if isinstance(declared, str) else declared, rows)
 
 
 def computed_facet(column: Column, values: Sequence[Any]) -> Facet:
@@ -98,7 +98,7 @@ def computed_facet(column: Column, values: Sequence[Any]) -> Facet:
     return Facet(column, kind, labels=_labels(column.choices, kind))
 
 
-def plain(value: Any) -> Any:
+def comparable_value(value: Any) -> Any:
     """Return a cell value in comparable form: a partial date's first day; None, an int or a date as is;
     else a string.
     """
@@ -108,7 +108,7 @@ def plain(value: Any) -> Any:
 
 
 @cache
-def holds_encrypted(model: Any) -> bool:
+def has_encrypted_fields(model: Any) -> bool:
     """Return whether the model, or one that it has a foreign key to, has an encrypted field.
 
     A computed column may then expose decrypted text, so only explicitly declared columns are safe to filter in a URL.
@@ -118,7 +118,7 @@ def holds_encrypted(model: Any) -> bool:
 
 
 @cache
-def department_in(model: Any, value: str) -> str:
+def department_path_of(model: Any, value: str) -> str:
     """Return the lookup path to the department if the dotted path `value` reads a department's name, else ""."""
     *path, name = value.split(".")
     found = _field_at(model, tuple(path)) if name in ("name", "full_name") else None
@@ -127,14 +127,16 @@ def department_in(model: Any, value: str) -> str:
 
 def _derived(column: Column, value: str, rows: Any) -> Facet | None:
     *path, name = value.split(".")
-    if name == "full_name" and (department := department_in(rows.model, value)):
-        return _typed(column, full_name_of(department), rows, ColumnKind.CHOICE)
+    if name == "full_name" and (department := department_path_of(rows.model, value)):
+        return _facet_for_expression(column, full_name_of(department), rows, ColumnKind.CHOICE)
     if name.startswith("get_") and name.endswith("_display"):
         name = name.removeprefix("get_").removesuffix("_display")
     found = _field_at(rows.model, (*path, name))
     if value not in rows.query.annotations and (found is None or found.is_relation):
         return None
-    return _typed(column, F("__".join([*path, name])), rows, ColumnKind.CHOICE if path and name in _NAMES else None)
+    return _facet_for_expression(
+        column, F("__".join([*path, name])), rows, ColumnKind.CHOICE if path and name in _NAMES else None
+    )
 
 
 @cache
@@ -155,7 +157,9 @@ def _field_at(model: Any, path: tuple[str, ...]) -> Any:
     return found
 
 
-def _typed(column: Column, expression: Any, rows: QuerySet[Any], kind: ColumnKind | None = None) -> Facet | None:
+def _facet_for_expression(
+    column: Column, expression: Any, rows: QuerySet[Any], kind: ColumnKind | None = None
+) -> Facet | None:
     resolved = expression.resolve_expression(rows.query.chain())
     output = resolved.output_field
     if resolved.contains_aggregate or isinstance(output, SealedField | Sealable):

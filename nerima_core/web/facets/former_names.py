@@ -6,13 +6,13 @@ from django.http import QueryDict
 
 from nerima_core.common import column_selection
 from nerima_core.web.columns import Column
-from nerima_core.web.facets.conditions import PREFIX, column_in, names_of
+from nerima_core.web.facets.conditions import PREFIX, column_in, parameter_names_of
 from nerima_core.web.facets.queries import SORT, TALLY
 
 _NAMING = (SORT, TALLY, column_selection.NAME)  # the parameters whose values are column names
 
 
-def with_present_names(params: QueryDict, columns: Sequence[Column]) -> QueryDict:
+def with_current_column_names(params: QueryDict, columns: Sequence[Column]) -> QueryDict:
     """Return the query parameters with the old names of renamed columns replaced by their current names.
 
     Old names are looked up only if `params` contains a name that no column has.
@@ -30,7 +30,7 @@ def with_present_names(params: QueryDict, columns: Sequence[Column]) -> QueryDic
 
 
 def _rename(params: QueryDict, former: str, present: str) -> None:
-    for old_key, new_key in zip(names_of(former), names_of(present), strict=True):
+    for old_key, new_key in zip(parameter_names_of(former), parameter_names_of(present), strict=True):
         if old_key in params:
             params.setlist(new_key, params.getlist(new_key) + params.getlist(old_key))
             del params[old_key]

@@ -6,7 +6,7 @@ from typing import Any
 from urllib.parse import quote_plus, urlencode
 
 from nerima_core.web.columns import ColumnKind
-from nerima_core.web.facets.conditions import PREFIX, names_of
+from nerima_core.web.facets.conditions import PREFIX, parameter_names_of
 from nerima_core.web.facets.definitions import DAYS, EMPTY, FILLED, Facet
 from nerima_core.web.facets.queries import PICK, SORT, TALLY, ListQuery
 
@@ -27,7 +27,11 @@ def context_of(query: ListQuery) -> dict[str, Any]:
     pick_url = _url_before(query, PICK)
     return {
         "chips": [
-            {"label": one.describe(), "edit_url": pick_url + quote_plus(name), "url": url(query, names_of(name))}
+            {
+                "label": one.describe(),
+                "edit_url": pick_url + quote_plus(name),
+                "url": url(query, parameter_names_of(name)),
+            }
             for name, one in query.conditions.items()
         ],
         "errors": list(query.errors.values()),
@@ -36,11 +40,11 @@ def context_of(query: ListQuery) -> dict[str, Any]:
         "tallies": [(column.condition_label, tally_url + quote_plus(name)) for name, column in query.offered.items()],
         "tally": _tally(query, tallied) if tallied in query.offered else None,
         "sorts": _sorts(query),
-        "order": order_words(query),
+        "order": sort_order_label(query),
     }
 
 
-def order_words(query: ListQuery) -> str:
+def sort_order_label(query: ListQuery) -> str:
     """Return the chosen sort order as Japanese text, such as 「期限の昇順」, or "" for the list's default order."""
     if not query.sorted_by:
         return ""
@@ -77,7 +81,7 @@ def _sorts(query: ListQuery) -> dict[str, tuple[str, str]]:
 
 
 def _parameter(facet: Facet, token: str) -> tuple[str, str]:
-    values, *_, empty = names_of(facet.column.name)
+    values, *_, empty = parameter_names_of(facet.column.name)
     return (empty, "0" if token else "1") if token in (EMPTY, FILLED) else (values, token)
 
 
@@ -91,7 +95,7 @@ def _in_order(facet: Facet, counts: Counter[str]) -> list[str]:
 def _tally(query: ListQuery, name: str) -> dict[str, Any]:
     facet, counts = query.facet(name), query.counts(name)
     tokens, largest = _in_order(facet, counts), max(counts.values(), default=1)
-    values, *_, empty = names_of(name)
+    values, *_, empty = parameter_names_of(name)
     # A group's link keeps the search words and the range, since a fiscal year may lie only partly in the range. The
     # empty group's link drops them, because no empty cell matches them.
     groups = [
@@ -99,7 +103,7 @@ def _tally(query: ListQuery, name: str) -> dict[str, Any]:
             "label": facet.label(token),
             "count": counts[token],
             "percent": 100 * counts[token] // largest,
-            "url": url(query, [values, empty] if token else names_of(name), _narrowed(query, facet, token)),
+            "url": url(query, [values, empty] if token else parameter_names_of(name), _narrowed(query, facet, token)),
         }
         for token in tokens[:_MOST_GROUPS]
     ]
@@ -143,7 +147,7 @@ def _picker(query: ListQuery) -> dict[str, Any]:
 
 def _fields(query: ListQuery, name: str) -> dict[str, Any]:
     facet, params = query.facet(name), query.params
-    _, has, start, end, _ = names_of(name)
+    _, has, start, end, _ = parameter_names_of(name)
     is_listed = facet.kind in (ColumnKind.CHOICE, ColumnKind.YES_NO, *DAYS)
     counts = query.counts(name, without_own=True) if is_listed else None
     chosen = query.conditions[name].tokens if name in query.conditions else ()

@@ -14,8 +14,21 @@ from django.utils.functional import cached_property
 from nerima_core.common import column_selection
 from nerima_core.common.text import search_key
 from nerima_core.web.columns import Column, ColumnKind
-from nerima_core.web.facets.conditions import PREFIX, Condition, Unreadable, column_in, names_of, read_condition
-from nerima_core.web.facets.definitions import Facet, computed_facet, holds_encrypted, plain, stored_facet
+from nerima_core.web.facets.conditions import (
+    PREFIX,
+    Condition,
+    InvalidCondition,
+    column_in,
+    parameter_names_of,
+    read_condition,
+)
+from nerima_core.web.facets.definitions import (
+    Facet,
+    comparable_value,
+    computed_facet,
+    has_encrypted_fields,
+    stored_facet,
+)
 
 SORT, TALLY, PICK = "sort", "tally", "pick"
 _DIGITS = re.compile(r"([0-9]{1,18})")
@@ -45,18 +58,18 @@ class ListQuery:
         if column.expression is False:
             return False
         model: Any = getattr(self.rows, "model", None)
-        if model is None or not holds_encrypted(model) or column.plain:
+        if model is None or not has_encrypted_fields(model) or column.plain:
             return True
         return stored_facet(column, self.rows) is not None
 
     def _read_conditions(self) -> None:
         given = {key for key, texts in self.params.lists() if key.startswith(PREFIX) and "".join(texts).strip()}
         for name, column in self.offered.items() if given else ():
-            if given.intersection(names := names_of(name)):
+            if given.intersection(names := parameter_names_of(name)):
                 given.difference_update(names)
                 try:
                     self.conditions[name] = read_condition(self.facet(name), self.params)
-                except Unreadable as error:
+                except InvalidCondition as error:
                     self.errors[name] = f"「{column.condition_label}」の条件は、適用していません。{error}"
         if given:
             unknown = "".join(sorted({f"「{column_in(key)}」" for key in given}))
@@ -69,7 +82,7 @@ class ListQuery:
         """The condition, sort and tally parameters that the links and forms of the list's other filters
         must preserve.
         """
-        names = [*(key for name in self.conditions for key in names_of(name)), SORT, TALLY]
+        names = [*(key for name in self.conditions for key in parameter_names_of(name)), SORT, TALLY]
         return [(key, text) for key in names for text in self.params.getlist(key) if text]
 
     def facet(self, name: str) -> Facet:
@@ -77,7 +90,9 @@ class ListQuery:
         if name not in self._facets:
             column = self.offered[name]
             stored = stored_facet(column, self.rows) if self._is_stored else None
-            self._facets[name] = stored or computed_facet(column, [] if column.kind else [*self._of(name).values()])
+            self._facets[name] = stored or computed_facet(
+                column, [] if column.kind else [*self._computed_values(name).values()]
+            )
         return self._facets[name]
 
     # Computed values
@@ -89,20 +104,24 @@ class ListQuery:
         keys = [row.pk for row in rows] if self._is_stored else range(len(rows))
         return dict(zip(keys, self._view.present(rows), strict=True))
 
-    def _of(self, name: str) -> dict[Any, Any]:
+    def _computed_values(self, name: str) -> dict[Any, Any]:
         if name not in self._values:
-            self._values[name] = {key: plain(self.offered[name].plain_value(row)) for key, row in self._loaded.items()}
+            self._values[name] = {
+                key: comparable_value(self.offered[name].plain_value(row)) for key, row in self._loaded.items()
+            }
         return self._values[name]
 
     def _keys(self, conditions: dict[str, Condition]) -> list[Any]:
-        columns = [(condition, self._of(name)) for name, condition in conditions.items()]
+        columns = [(condition, self._computed_values(name)) for name, condition in conditions.items()]
         return [key for key in self._loaded if all(condition.holds(values[key]) for condition, values in columns)]
 
     def _in_order(self, keys: Iterable[Any]) -> list[Any]:
-        values, keys = self._of(self.sorted_by), list(keys)
+        values, keys = self._computed_values(self.sorted_by), list(keys)
         filled = [key for key in keys if values[key] not in (None, "")]
         is_text = any(isinstance(values[key], str) for key in filled)
-        filled.sort(key=lambda key: _natural(values[key]) if is_text else values[key], reverse=self.is_descending)
+        filled.sort(
+            key=lambda key: _natural_sort_key(values[key]) if is_text else values[key], reverse=self.is_descending
+        )
         return filled + [key for key in keys if values[key] in (None, "")]
 
     # The rows
@@ -154,7 +173,7 @@ class ListQuery:
             keys = (
                 self._filtered(conditions).values_list("pk", flat=True) if self._is_stored else self._keys(conditions)
             )
-            values = self._of(name)
+            values = self._computed_values(name)
             return Counter(facet.token(values[key]) for key in keys if key in values)
         if without_own and facet.column.is_counted_together and name not in self.conditions:
             return self._joint_counts[name]
@@ -217,7 +236,7 @@ def _is_one_value(condition: Condition) -> bool:
     return is_exact and len(condition.tokens) + len(condition.blanks) == 1
 
 
-def _natural(value: Any) -> list[Any]:
+def _natural_sort_key(value: Any) -> list[Any]:
     """Return a natural sort key, so that 第2回 comes before 第10回, and 900人 before 1,000人."""
     parts = _DIGITS.split(search_key(str(value)).replace(",", ""))
     return [int(part) if at % 2 else part for at, part in enumerate(parts)]

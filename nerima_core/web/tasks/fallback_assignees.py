@@ -13,7 +13,7 @@ from django.db.models import Exists, Model, OuterRef, Q, QuerySet, Value
 from nerima_core.organization import rules
 from nerima_core.organization.charge_holders import unstaffed
 from nerima_core.organization.models import Role
-from nerima_core.organization.permissions.delegated_actions import STOOD_IN_FOR
+from nerima_core.organization.permissions.delegated_actions import OFFICE_FALLBACK_ACTIONS
 from nerima_core.web.tasks.sources import Task, TaskSource
 
 IN_ITS_PLACE = "担当する課にアカウントがないため、代わりに入力します。"
@@ -46,7 +46,7 @@ class FallsToHead(TaskSource):
 class FallsToOffice(TaskSource):
     """A task source mixin that gives tasks to the privacy office if no account in their section can take them.
 
-    `register` adds it to each source that has an action in `STOOD_IN_FOR`.
+    `register` adds it to each source that has an action in `OFFICE_FALLBACK_ACTIONS`.
     """
 
     is_for_calendar = False
@@ -126,7 +126,7 @@ def with_fallback(source: type[TaskSource], actions: tuple[str, ...]) -> type[Ta
 
     A computed source is returned unchanged, because it assigns its tasks itself.
     """
-    bases: list[type[TaskSource]] = [] if STOOD_IN_FOR.isdisjoint(actions) else [FallsToOffice]
+    bases: list[type[TaskSource]] = [] if OFFICE_FALLBACK_ACTIONS.isdisjoint(actions) else [FallsToOffice]
     if Role.CLERK in source.roles and Role.HEAD not in source.roles:
         bases.append(FallsToHead)
     if source.is_computed or not bases:

@@ -16,7 +16,7 @@ from nerima_core.web import menu_counts
 from nerima_core.web.tasks.registry import sources_for
 
 
-def read_done(day: date, which: Q | None = None) -> int:
+def mark_done_notices_read(day: date, which: Q | None = None) -> int:
     """Mark as read the unread notices whose tasks are all done, and return how many. `which` filters the notices."""
     asking = Notice.objects.filter(which or Q(), read_at=None).exclude(tasks="").select_related("user")
     by_user: dict[User, list[Notice]] = defaultdict(list)
@@ -49,7 +49,7 @@ def _done(user: User, day: date, keys: Iterable[str]) -> set[str]:
     return done
 
 
-def read_done_by_step(request: HttpRequest, response: HttpResponse) -> None:
+def mark_notices_read_after_step(request: HttpRequest, response: HttpResponse) -> None:
     """After a request that took a step, mark as read the related notices whose tasks are now done.
 
     This covers the user's own notices, and other users' notices about the same page or tasks. The hourly run checks
@@ -58,4 +58,4 @@ def read_done_by_step(request: HttpRequest, response: HttpResponse) -> None:
     if menu_counts.is_step(request, response):
         own = Notice.objects.filter(user=request.user.pk, read_at=None).exclude(tasks="")
         same_case = Q(url=urlsplit(response["Location"]).path) | Q(tasks__in=own.values("tasks"))
-        read_done(timezone.localdate(), same_case)
+        mark_done_notices_read(timezone.localdate(), same_case)

@@ -12,7 +12,7 @@ from django.db.models import Count, Model, OuterRef, Q, QuerySet, Subquery, Valu
 from nerima_core.common import municipality
 from nerima_core.history.casekeys import CaseKey
 from nerima_core.history.rechecks.results import RecheckResult
-from nerima_core.history.result_cache import Probes, ResultCache
+from nerima_core.history.result_cache import ExistenceCache, ResultCache
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from nerima_core.web.tasks.keys import case_key_of
@@ -25,7 +25,7 @@ from nerima_core.web.tasks.start_dates import last_written, local_day
 IGNORED_TABLES = [CaseKey._meta.db_table, RecheckResult._meta.db_table]
 _MEMOS: dict[str, ResultCache[Any]] = defaultdict(lambda: ResultCache(ignoring=IGNORED_TABLES, room=USERS_A_DAY))
 _TOTALS: ResultCache[dict[Hashable, int]] = ResultCache(room=USERS_A_DAY)
-_ANSWERS = Probes(room=USERS_A_DAY)
+_ANSWERS = ExistenceCache(room=USERS_A_DAY)
 
 
 @dataclass(frozen=True)
@@ -45,7 +45,7 @@ class OpenTasks:
         if self.items is not None:  # no query reads these items, so the cache would never be invalidated
             return self._tasks(self.items[:limit])
         purpose = self.source.code, min(limit, self.total)
-        return _kept(self.source, purpose, lambda: self._tasks(list(self._in_order()[:limit])))
+        return _cached_if_memo(self.source, purpose, lambda: self._tasks(list(self._in_order()[:limit])))
 
     def read_all(self) -> list[tuple[Any, Task | None]]:
         """Return (item, task) for every item. The task is None for an item that so far appears only in the calendar."""
@@ -184,7 +184,7 @@ def _count(sources: list[TaskSource], own: Mapping[TaskSource, Callable[[], Quer
 
 
 def _computed(source: TaskSource, rows: Callable[[], QuerySet], ahead: bool) -> OpenTasks:
-    read = partial(_kept, source, "items", lambda: source.read(_with_arrival(source, rows())))
+    read = partial(_cached_if_memo, source, "items", lambda: source.read(_with_arrival(source, rows())))
     # Sources with the same `memo` share their items. They are in one group, so the first has already told the home
     # page's cache what was read.
     items = source.shared(f"items of {source.memo}", read) if source.memo else read()
@@ -193,7 +193,7 @@ def _computed(source: TaskSource, rows: Callable[[], QuerySet], ahead: bool) -> 
     return OpenTasks(source, rows, len(items), items)
 
 
-def _kept[T](source: TaskSource, purpose: Hashable, read: Callable[[], T]) -> T:
+def _cached_if_memo[T](source: TaskSource, purpose: Hashable, read: Callable[[], T]) -> T:
     if not source.memo:
         return read()
     key = purpose, source.day, rules.reach(source.user), municipality.last_read()
@@ -201,7 +201,7 @@ def _kept[T](source: TaskSource, purpose: Hashable, read: Callable[[], T]) -> T:
     return found
 
 
-def offered(user: User, day: date) -> list[TaskSource]:
+def sources_offered_to(user: User, day: date) -> list[TaskSource]:
     """Return the enabled task sources that can have tasks for the user."""
     return [source for source in sources_for(user, day) if source.is_on() and source.is_offered()]
 
@@ -231,7 +231,7 @@ def cancelled_dues(user: User, day: date) -> list[Due]:
 
 
 def _dates(sources: list[TaskSource]) -> list[Due]:
-    return [due for source in sources for due in _kept(source, "dates", partial(_read_dates, source))]
+    return [due for source in sources for due in _cached_if_memo(source, "dates", partial(_read_dates, source))]
 
 
 def _read_dates(source: TaskSource) -> list[Due]:

@@ -18,7 +18,7 @@ from nerima_core.notices.services import tell
 from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.models import Role, User
 from nerima_core.web.tasks.alerts import Alert, AlertKind, alerts_of, key_of
-from nerima_core.web.tasks.notices import read_done
+from nerima_core.web.tasks.notices import mark_done_notices_read
 from nerima_core.web.tasks.snapshots import Snapshot
 from nerima_core.web.tasks.sources import TaskSource, row_of
 
@@ -68,7 +68,7 @@ class _Hourly:
 
     def _next(self, day: date) -> tuple[_Round, Snapshot]:
         if self.is_round:
-            read_done(day)
+            mark_done_notices_read(day)
         rows = Snapshot.of(day, self.is_watched)
         if self._seen is None or self._seen.day != day:
             is_wanted = (lambda source: True) if self.is_round else self.is_watched
@@ -147,7 +147,7 @@ class _Delivery:
         The user's row is locked, so that two concurrent runs send nothing twice.
         """
         User.objects.select_for_update().get(pk=self.user.pk)
-        fresh = self._fresh()
+        fresh = self._unsent_alerts()
         reminded = {alert.subject for alert in fresh if alert.deadline}
         marks, sent = {}, []
         for kind in AlertKind:
@@ -172,7 +172,7 @@ class _Delivery:
     def recorded(self) -> dict[str, date]:
         return dict(Reminder.objects.filter(user=self.user).values_list("key", "kept_until"))
 
-    def _fresh(self) -> list[Alert]:
+    def _unsent_alerts(self) -> list[Alert]:
         """Return the alerts that are not yet recorded, without duplicates.
 
         A department head who also has the task is reminded only as its owner.
@@ -187,7 +187,11 @@ class _Delivery:
         """
         upgraded_on = self.recorded.get(Reminder.UPGRADE)
         if alert.deadline is None:
-            return bool(upgraded_on) or self._was_notified(alert, self.yesterday) or self._wrote(row_of(alert.item))
+            return (
+                bool(upgraded_on)
+                or self._was_notified(alert, self.yesterday)
+                or self._was_last_writer(row_of(alert.item))
+            )
         if upgraded_on is None:
             return False
         if alert.is_late:
@@ -211,7 +215,7 @@ class _Delivery:
         notices = Notice.objects.filter(user=self.user, created_at__date__gte=self.day - _KEPT).exclude(url="")
         return dict(notices.order_by("pk").values_list("url", "created_at"))
 
-    def _wrote(self, row: object) -> bool:
+    def _was_last_writer(self, row: object) -> bool:
         """Return whether the user made the last write to `row`, and did so yesterday or later."""
         if not isinstance(row, TrackedModel):
             return False

@@ -32,7 +32,7 @@ from incidents.duties.services import duties
 from incidents.duties.standing import duties_of
 from incidents.models import DutyReply, Incident, IncidentKind, Publication, Reach, Recipient, StatementKind
 from incidents.models.choices import Harm
-from incidents.public_explanation.services import Wording, confirm_account
+from incidents.public_explanation.services import ExplanationInput, confirm_account
 from incidents.public_explanation.versions import INVESTIGATED
 from incidents.publication.services import publishing
 from incidents.statements import services as statements
@@ -85,7 +85,7 @@ def _send_decision(case: DisclosureRequest, day: date) -> None:
     about = next(subject.key for subject in subjects_of(case) if subject.kind == LetterKind.DECISION)
     draft = drafts.draft_letter(case, about=about, paper_day=day, actor=SYSTEM)
     words = decrypt_letter(draft)
-    head = {name: words[name] for name in drafts.HEAD}
+    head = {name: words[name] for name in drafts.HEADER_FIELDS}
     texts = {section["key"]: section["text"] and _filled(section["text"]) for section in words["sections"]}
     draft = drafts.edit_letter(
         draft, number=_NUMBER, paper_day=day, head=head, texts=texts, lock=draft.lock, actor=SYSTEM
@@ -131,7 +131,7 @@ def closed_incident(department: Department, day: date, persons: int = 1) -> Inci
     for deadline in duties_of(incident, day).running:
         _send_statement(incident, deadline.kind, Law.ACT, day)
     parts = dict.fromkeys(("summary", "data_items", "state", "cause", "contact"), TEXT)
-    confirm_account(incident, wording=Wording(parts, damage=INVESTIGATED), on=day, actor=SYSTEM)
+    confirm_account(incident, wording=ExplanationInput(parts, damage=INVESTIGATED), on=day, actor=SYSTEM)
     _send_statement(incident, StatementKind.NOTICE, "", day)
     incident.refresh_from_db()
     incident = publishing.decide_publication(

@@ -131,7 +131,7 @@ def _upgrade(ward: BenchInstallation) -> tuple[float, float]:
 
 
 def _back_up(ward: BenchInstallation) -> tuple[float, float]:
-    return _timed(ward, "backup", str(ward.folder), "--to", ward.call(upgrade.own_recipient))
+    return _timed(ward, "backup", str(ward.folder), "--to", ward.call(upgrade.local_public_key))
 
 
 def _backup_of(ward: BenchInstallation) -> Path:
@@ -142,7 +142,9 @@ def _restore(ward: BenchInstallation) -> tuple[float, float]:
     with installation() as empty:
         for path in key_files.paths(ward.folder).values():
             shutil.copy(path, empty.folder)
-        return _timed(empty, "restore", str(_backup_of(ward)), "--identity", str(ward.call(upgrade.own_identity)))
+        return _timed(
+            empty, "restore", str(_backup_of(ward)), "--identity", str(ward.call(upgrade.local_private_key_path))
+        )
 
 
 def _timed(ward: BenchInstallation, *arguments: str) -> tuple[float, float]:

@@ -72,7 +72,7 @@ def record(work: Callable[[], Model], day: date) -> Original:
     last_link = _last_key(Link)
     last_case_key = _last_key(CaseKey)
     case = work()
-    issued_pdfs.print_owed()
+    issued_pdfs.render_outstanding()
     connection.finish()  # type: ignore[attr-defined]
     rows: dict[type[Model], list[_Row]] = {CaseKey: _read(CaseKey.objects.filter(pk__gt=last_case_key))}
     links = Link.objects.filter(sequence__gt=last_link)

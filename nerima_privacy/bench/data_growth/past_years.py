@@ -73,8 +73,8 @@ def add_years(originals: Originals, count: int, volumes: Volumes) -> None:
     """Fill the `count` fiscal years before the current one with data, and issue their annual reports."""
     scenario = scenario_of("nerima", timezone.localdate())
     years = range(scenario.year - count, scenario.year)
-    departments = yearly_data.sections(volumes.self_checks)
-    contracts = yearly_data.contracts(volumes.renewals, scenario.year)
+    departments = yearly_data.ensure_sections(volumes.self_checks)
+    contracts = yearly_data.prepare_contracts(volumes.renewals, scenario.year)
     serial = FIRST_SERIAL
     for year in years:
         for kind, number in _cases_of_year(volumes, year).items():

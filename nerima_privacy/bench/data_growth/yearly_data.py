@@ -30,7 +30,7 @@ from registry.records.models.renewals import BatchStatus, RenewalChoice
 from registry.records.states import Route, Status
 
 
-def sections(count: int) -> list[Department]:
+def ensure_sections(count: int) -> list[Department]:
     """Return `count` current sections (課), creating sample sections if the ward has too few."""
     found = list(Department.objects.filter(kind=DepartmentKind.SECTION, valid_to=None).order_by("pk")[:count])
     names = [f"見本第{number}課" for number in range(len(found), count)]
@@ -39,7 +39,7 @@ def sections(count: int) -> list[Department]:
     )
 
 
-def contracts(count: int, this_year: int) -> list[OutsourcingVersion]:
+def prepare_contracts(count: int, this_year: int) -> list[OutsourcingVersion]:
     """Return up to `count` outsourcings that have a single version, and save April 1 of `this_year` as their start.
 
     The later start leaves room for versions of earlier years.

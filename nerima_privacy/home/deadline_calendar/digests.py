@@ -15,7 +15,7 @@ MOST_IN_A_FILE = 24  # deadlines per category, above which they are merged
 _MOST_LISTED = 50
 
 
-def digested(dues: Sequence[Due], today: date, department: str = "") -> list[Due]:
+def merge_busy_months(dues: Sequence[Due], today: date, department: str = "") -> list[Due]:
     """Return `dues` sorted by day, with a busy category's deadlines merged into one entry per month.
 
     Its overdue deadlines form one entry of their own. Legal deadlines and events are never merged.

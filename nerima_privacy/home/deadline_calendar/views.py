@@ -19,7 +19,7 @@ from nerima_core.common.wareki import format_date
 from nerima_core.web.filters import select_box
 from nerima_core.web.tasks import Calendar, Due
 from nerima_core.web.tasks.queries import cancelled_dues, dues
-from nerima_privacy.home.deadline_calendar.digests import digested
+from nerima_privacy.home.deadline_calendar.digests import merge_busy_months
 from nerima_privacy.home.deadline_calendar.feed import calendar_file
 from nerima_privacy.home.deadline_calendar.groups import grouped
 
@@ -70,7 +70,7 @@ def due_calendar_file(request: HttpRequest) -> HttpResponse:
     every = [*dues(request.user, today), *cancelled_dues(request.user, today)]
     found = [due for due in _narrowed(every, request.GET) if due.day >= today or due.is_late(today)]
     if not request.GET.get("sort"):  # whoever chooses one category wants each of its deadlines
-        found = digested(found, today, request.GET.get("department", ""))
+        found = merge_busy_months(found, today, request.GET.get("department", ""))
     return download(
         calendar_file(found, request.build_absolute_uri), f"期限_{today:%Y%m%d}.ics", "text/calendar; charset=utf-8"
     )

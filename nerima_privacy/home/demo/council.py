@@ -27,7 +27,7 @@ from nerima_core.common import fiscal_year
 from nerima_core.history.bulk import create_all_as, save_all_as
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.demo import SAMPLE
-from nerima_privacy.home.demo.scenario import ACTION, Scenario, letter
+from nerima_privacy.home.demo.scenario import ACTION, Scenario, placeholder_letter
 from registry.activities.demo import MARK
 from registry.records.models import Proposal
 
@@ -74,7 +74,10 @@ def _term(scenario: Scenario) -> Term:
     )
     term.store_as(SYSTEM, action=ACTION)
     categories = [category for category, count in scenario.data["members"].items() for _ in range(count)]
-    people = [Member(body=term.body, surname=f"見本{letter(n)}", source_note=SAMPLE) for n in range(len(categories))]
+    people = [
+        Member(body=term.body, surname=f"見本{placeholder_letter(n)}", source_note=SAMPLE)
+        for n in range(len(categories))
+    ]
     create_all_as(people, SYSTEM, action=ACTION)
     seats = [
         Appointment(member=member, term=term, category=categories[place], position=place, source_note=SAMPLE)
@@ -110,7 +113,7 @@ def _todays_meeting(scenario: Scenario, term: Term) -> None:
     for report in scenario.data["reports_of_today"]:
         item = agenda.add_item(block, title=f"{MARK}{report['title']}", departments=[office], actor=SYSTEM)
         _add_paper(item, report["text"])
-    _note_answers(attendance.call_members(meeting, actor=SYSTEM))
+    _record_attendance_replies(attendance.call_members(meeting, actor=SYSTEM))
 
 
 def _coming_meeting(scenario: Scenario, term: Term, proposals: Sequence[Proposal]) -> None:
@@ -122,10 +125,10 @@ def _coming_meeting(scenario: Scenario, term: Term, proposals: Sequence[Proposal
     _add_paper(item, "書類の持出しと廃棄に関する基準の見直しについて、意見を求める。")
     for proposal in proposals:
         add_filing_papers(agenda.put_on_agenda(meeting, proposal, kind=BlockKind.REPORT, actor=SYSTEM), actor=SYSTEM)
-    _note_answers(attendance.call_members(meeting, actor=SYSTEM)[:-3])
+    _record_attendance_replies(attendance.call_members(meeting, actor=SYSTEM)[:-3])
 
 
-def _note_answers(answered: list[Attendance]) -> None:
+def _record_attendance_replies(answered: list[Attendance]) -> None:
     for row in answered:
         row.answer = Answer.ABSENT if row.position == 6 else Answer.COMING
     save_all_as(answered, SYSTEM, action=ACTION)

@@ -25,7 +25,7 @@ from nerima_core.common.wareki import PartialDate
 from nerima_core.common.working_days import working_day_on_or_after
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.demo import SAMPLE
-from nerima_privacy.home.demo.scenario import Scenario, token
+from nerima_privacy.home.demo.scenario import Scenario, stable_token
 from registry.activities.demo import MARK
 
 DAYS_APART = 43
@@ -51,7 +51,7 @@ def _closed(scenario: Scenario, year: int, items: list[Mapping[str, Any]]) -> It
             shared=[Shared(department.name)],
             figures=parse(item["figures"]),
             known={department.name: department},
-            token=token("incident", year, place),
+            token=stable_token("incident", year, place),
             source_note=SAMPLE,
             kind=kinds[item["kind"]],
             cause_code=causes[item["cause_code"]],

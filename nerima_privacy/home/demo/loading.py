@@ -51,10 +51,10 @@ def load_demo(ward: str, *, in_background: bool = False) -> None:
     database is not empty.
     """
     today = timezone.localdate()
-    with transaction.atomic(), issued_pdfs.printed_later() if in_background else nullcontext():
+    with transaction.atomic(), issued_pdfs.deferred_rendering() if in_background else nullcontext():
         load_ward(ward)
         if not _fixture(ward).exists():
-            _ask_for_approvals()
+            _enable_in_app_approval()
             return
         load_samples(ward, today)
         if in_background:
@@ -91,7 +91,7 @@ def load_samples(ward: str, today: date) -> None:
         council.load_council(scenario, proposals.scheduled_proposals(scenario))
         load_oversight(scenario)
         register_issued()
-        _ask_for_approvals()
+        _enable_in_app_approval()
 
 
 @task()
@@ -109,7 +109,7 @@ def finish(ward: str, loaded_on: str) -> None:
     indexing.complete()
 
 
-def _ask_for_approvals() -> None:
+def _enable_in_app_approval() -> None:
     ApprovalPolicy(mode=Mode.IN_APPLICATION).save_as(SYSTEM, action="load_demo")
 
 

@@ -28,7 +28,7 @@ def sample_record(requester: str, day: date) -> bytes:
     return bytes(HTML(string=html).write_pdf(stylesheets=[CSS(string=_STYLE)], font_config=fonts()))
 
 
-def attach_record(document: Document, requester: str, day: date) -> None:
+def attach_sample_original(document: Document, requester: str, day: date) -> None:
     """Attach the sample PDF to `document` as its original, and read its text.
 
     The redaction suggestions are left for the demo's visitor to review.

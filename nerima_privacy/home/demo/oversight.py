@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from nerima_core.common.working_days import working_day_on_or_after
 from nerima_core.history.write_context import SYSTEM
-from nerima_privacy.home.demo.scenario import ACTION, Scenario, letter
+from nerima_privacy.home.demo.scenario import ACTION, Scenario, placeholder_letter
 from nerima_privacy.reports.commission_visits import services as visits
 from nerima_privacy.reports.models import MatterKind
 from nerima_privacy.reports.services.matters import record_matter
@@ -72,7 +72,11 @@ def _complaints(scenario: Scenario) -> None:
     receipts = ((Topic.SECURITY, Channel.PHONE, scenario.ago(40)), (Topic.USE, Channel.ONLINE, scenario.today))
     for place, (text, (topic, channel, day)) in enumerate(zip(texts, receipts, strict=True)):
         values = {"received_on": day, "channel": channel, "topic": topic}
-        values |= {"department": scenario.departments["tax"], "name": f"見本{letter(place)}", "text": MARK + text}
+        values |= {
+            "department": scenario.departments["tax"],
+            "name": f"見本{placeholder_letter(place)}",
+            "text": MARK + text,
+        }
         row = complaints.receive_complaint(values=values, on=day, actor=SYSTEM)
         due_on = working_day_on_or_after(day + timedelta(days=10))
         referral = complaints.refer_complaint(

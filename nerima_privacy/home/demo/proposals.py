@@ -8,7 +8,7 @@ from nerima_core.common.wareki import PartialDate
 from nerima_core.history.write_context import SYSTEM, Actor
 from nerima_core.organization.demo import SAMPLE
 from nerima_core.organization.models import Role, User
-from nerima_privacy.home.demo.registers import GROUND_REASON, categories
+from nerima_privacy.home.demo.registers import GROUND_REASON, data_category_values
 from nerima_privacy.home.demo.scenario import ACTION, Scenario
 from nerima_privacy.home.demo.timeline import Story, Turn
 from registry.activities import services as registry
@@ -55,7 +55,7 @@ def fill_in_first_activity(scenario: Scenario) -> None:
 
 
 def stories(scenario: Scenario) -> list[Story]:
-    return [_file(scenario, item) for item in scenario.data["proposals"]]
+    return [_proposal_story(scenario, item) for item in scenario.data["proposals"]]
 
 
 def scheduled_proposals(scenario: Scenario) -> list[Proposal]:
@@ -64,7 +64,7 @@ def scheduled_proposals(scenario: Scenario) -> list[Proposal]:
     return list(Proposal.objects.filter(title__in=titles).order_by("pk"))
 
 
-def _file(scenario: Scenario, item: Mapping[str, Any]) -> Story:
+def _proposal_story(scenario: Scenario, item: Mapping[str, Any]) -> Story:
     """Create a sample proposal and advance it to the stage in `item`. The office acts a day after the department."""
     stage = item["stage"]
     day = scenario.ago(item["days"])
@@ -103,7 +103,7 @@ def _draft(scenario: Scenario, item: Mapping[str, Any], clerk: Actor) -> Proposa
         source_note=ALL_FIELDS_NOTE,
     )
     (record,) = drafting.add_records(proposal, kind=KINDS[item["kind"]], activities=[activity], actor=clerk)
-    values = item["values"] | categories(activity) | _values_of_kind(scenario, item)
+    values = item["values"] | data_category_values(activity) | _values_of_kind(scenario, item)
     chosen = {}
     if item["stage"] != "draft":
         chosen = scenario.data["answers"][item["kind"]] | item.get("answers", {})

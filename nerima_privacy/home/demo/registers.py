@@ -15,7 +15,7 @@ from nerima_core.history.write_context import SYSTEM, Actor
 from nerima_core.organization.demo import SAMPLE
 from nerima_core.organization.models import Role
 from nerima_core.organization.municipality import organ_name
-from nerima_privacy.home.demo.scenario import ACTION, Scenario, letter, token
+from nerima_privacy.home.demo.scenario import ACTION, Scenario, placeholder_letter, stable_token
 from nerima_privacy.home.demo.timeline import Story, Turn
 from registry.activities.demo import ALL_FIELDS_NOTE, MARK
 from registry.activities.models import ActivityVersion
@@ -30,7 +30,7 @@ from registry.records.contracts.yearly_contracts import AHEAD
 from registry.records.importing.activity_lookup import ActivityReference
 from registry.records.importing.services import legacy_import
 from registry.records.models import ActGround, Confirmation, Renewal
-from registry.records.partners.names import PartnerBook
+from registry.records.partners.names import PartnerIndex
 from registry.records.sheets.data_categories import NUMBER_WORDS, SENSITIVE_WORDS
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
 
@@ -52,8 +52,8 @@ Values = dict[str, Any]
 
 def load_records(scenario: Scenario) -> None:
     """Create sample outsourcings up to the fixture's total, and the fixture's out-of-purpose uses and provisions."""
-    partners, today = PartnerBook(), scenario.today
-    _save(OUTSOURCING, _lacking(scenario, OUTSOURCING, _outsourcings(scenario)), partners, today)
+    partners, today = PartnerIndex(), scenario.today
+    _save(OUTSOURCING, _take_missing(scenario, OUTSOURCING, _outsourcings(scenario)), partners, today)
     _save(OUT_OF_PURPOSE, [_use(scenario, item) for item in scenario.data["uses"]], partners, scenario.today)
     _save(PROVISION, [_provision(scenario, item) for item in scenario.data["provisions"]], partners, scenario.today)
 
@@ -65,33 +65,40 @@ def import_linkages(scenario: Scenario) -> Story:
     rows = []
     for item in (scenario.data["audited_linkage"], scenario.data["printed_linkage"]):
         business = scenario.activity(item["business"])
-        rows.append(_shared(business, ACT_BEGINS) | categories(business) | item["values"])
+        rows.append(_common_values(business, ACT_BEGINS) | data_category_values(business) | item["values"])
     officer = yield Turn(Role.OFFICE, scenario.before(FIRST_IMPORT_DAYS_AGO))
-    _save(LINKAGE, rows, PartnerBook(), scenario.today, officer, batch="tour")
+    _save(LINKAGE, rows, PartnerIndex(), scenario.today, officer, batch="tour")
     officer = yield Turn(Role.OFFICE, scenario.before(IMPORTED_DAYS_AGO), hour=9)
-    _save(LINKAGE, _lacking(scenario, LINKAGE, _linkages(scenario)), PartnerBook(), scenario.today, officer)
+    _save(LINKAGE, _take_missing(scenario, LINKAGE, _linkages(scenario)), PartnerIndex(), scenario.today, officer)
 
 
-def _lacking(scenario: Scenario, kind: RecordKind, made: Iterator[Values]) -> list[Values]:
+def _take_missing(scenario: Scenario, kind: RecordKind, made: Iterator[Values]) -> list[Values]:
     return list(islice(made, scenario.data["in_force"][kind.code] - kind.model.objects.as_of(scenario.today).count()))
 
 
 def _save(
-    kind: RecordKind, rows: Sequence[Values], partners: PartnerBook, today: date, actor: Actor = SYSTEM, batch: str = ""
+    kind: RecordKind,
+    rows: Sequence[Values],
+    partners: PartnerIndex,
+    today: date,
+    actor: Actor = SYSTEM,
+    batch: str = "",
 ) -> None:
     records = [
-        legacy_import.build(kind, values, token=token(kind.code + batch, place), today=today)
+        legacy_import.build(kind, values, token=stable_token(kind.code + batch, place), today=today)
         for place, values in enumerate(rows)
     ]
     for record in records:
         record.proposal.source_note = ALL_FIELDS_NOTE
-        if faults := legacy_import.faults_of(record, today):
+        if faults := legacy_import.validation_errors(record, today):
             raise ValidationError(faults)
     action, reason = (ACTION, "") if actor is SYSTEM else (IMPORT, SAMPLE)
     legacy_import.save_records(records, partners, actor=actor, action=action, reason=reason)
 
 
-def _mixed(scenario: Scenario, patterns: Sequence[Values]) -> Iterator[tuple[str, Values, ActivityVersion]]:
+def _theme_pattern_combinations(
+    scenario: Scenario, patterns: Sequence[Values]
+) -> Iterator[tuple[str, Values, ActivityVersion]]:
     """Yield (theme, pattern, activity) for each combination that has a sample activity.
 
     The order is staggered, so that adjacent rows in a list differ in both theme and pattern.
@@ -106,25 +113,27 @@ def _mixed(scenario: Scenario, patterns: Sequence[Values]) -> Iterator[tuple[str
 
 def _outsourcings(scenario: Scenario) -> Iterator[Values]:
     contracts = _yearly_contracts(scenario)
-    for place, (theme, pattern, activity) in enumerate(_mixed(scenario, scenario.data["outsourcings"])):
+    for place, (theme, pattern, activity) in enumerate(
+        _theme_pattern_combinations(scenario, scenario.data["outsourcings"])
+    ):
         is_yearly = activity.department.name == "収納課" and place not in ENDING
         start = fiscal_year.first_day(FIRST_YEAR) if place in LATE_INSPECTIONS else _start(scenario, place)
         inspected_on = scenario.today - timedelta(days=LATE_INSPECTIONS.get(place, 5 + place * 37 % 290))
-        yield _shared(activity, start) | {
+        yield _common_values(activity, start) | {
             "end": PartialDate.of(scenario.ahead(ENDING[place])) if place in ENDING else BLANK,
             "subject": f"{MARK}{theme}{pattern['subject']}",
             "purpose": f"{MARK}専門の事業者に委託し、{theme}の事務を効率的に行うため",
             "work": f"{MARK}{pattern['content']}",
-            "partner_name": f"{MARK}{pattern['trade']}{letter(place % 3)}",
+            "partner_name": f"{MARK}{pattern['trade']}{placeholder_letter(place % 3)}",
             "items": activity.items,
             "protection": PROTECTION,
             "last_inspected_on": inspected_on if inspected_on >= start else None,
-            **(categories(activity) if place % 10 else {}),  # every tenth is left unconfirmed
+            **(data_category_values(activity) if place % 10 else {}),  # every tenth is left unconfirmed
             **(next(contracts, {}) if is_yearly else {}),
         }
 
 
-def categories(activity: ActivityVersion) -> Values:
+def data_category_values(activity: ActivityVersion) -> Values:
     return {
         "sensitive_data": "yes" if activity.has_sensitive or SENSITIVE_WORDS.search(activity.items) else "no",
         "number_data": "specific" if NUMBER_WORDS.search(activity.items) else "none",
@@ -149,10 +158,12 @@ def _yearly_contracts(scenario: Scenario) -> Iterator[Values]:
 
 
 def _linkages(scenario: Scenario) -> Iterator[Values]:
-    for place, (theme, pattern, activity) in enumerate(_mixed(scenario, scenario.data["linkages"])):
-        yield _shared(activity, _start(scenario, place)) | {
+    for place, (theme, pattern, activity) in enumerate(
+        _theme_pattern_combinations(scenario, scenario.data["linkages"])
+    ):
+        yield _common_values(activity, _start(scenario, place)) | {
             "purpose": f"{MARK}{theme}{pattern['purpose']}",
-            "partner_name": f"{MARK}{pattern['trade']}{letter(place % 3)}",
+            "partner_name": f"{MARK}{pattern['trade']}{placeholder_letter(place % 3)}",
             "provided_items": activity.items,
             "received_items": activity.items,
         }
@@ -170,7 +181,7 @@ def _start(scenario: Scenario, place: int) -> date:
 def _use(scenario: Scenario, item: Mapping[str, Any]) -> Values:
     provider = scenario.activity(item["from"])
     return _with_ground(scenario, item, ActGround.INTERNAL) | {
-        "providing_business": _business(provider),
+        "providing_business": _activity_reference(provider),
         "providing_department": provider.department,
         "confirmation": Confirmation.CONFIRMED,
     }
@@ -185,7 +196,7 @@ def _provision(scenario: Scenario, item: Mapping[str, Any]) -> Values:
 
 
 def _with_ground(scenario: Scenario, item: Mapping[str, Any], ground: ActGround) -> Values:
-    return _shared(scenario.activity(item["business"]), ACT_BEGINS) | {
+    return _common_values(scenario.activity(item["business"]), ACT_BEGINS) | {
         "purpose": f"{MARK}{item['purpose']}",
         "kinds": item["kinds"],
         "grounds": [ground.value],
@@ -193,16 +204,16 @@ def _with_ground(scenario: Scenario, item: Mapping[str, Any], ground: ActGround)
     }
 
 
-def _shared(activity: ActivityVersion, start: date) -> Values:
+def _common_values(activity: ActivityVersion, start: date) -> Values:
     return {
-        "business": _business(activity),
+        "business": _activity_reference(activity),
         "department": activity.department,
         "responsible": activity.responsible,
         "start": PartialDate.of(start),
     }
 
 
-def _business(activity: ActivityVersion) -> ActivityReference:
+def _activity_reference(activity: ActivityVersion) -> ActivityReference:
     return ActivityReference(activity.activity_id, activity.name, activity.activity.number or "")
 
 

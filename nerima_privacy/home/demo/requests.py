@@ -34,8 +34,8 @@ from nerima_core.dispatches.services.issuance import IssueDetails
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.demo import SAMPLE
 from nerima_core.organization.models import Role
-from nerima_privacy.home.demo.originals import attach_record
-from nerima_privacy.home.demo.scenario import Scenario, letter
+from nerima_privacy.home.demo.originals import attach_sample_original
+from nerima_privacy.home.demo.scenario import Scenario, placeholder_letter
 from nerima_privacy.home.demo.timeline import Story, Timeline, Turn
 from registry.activities.demo import MARK
 
@@ -91,14 +91,22 @@ def load_finished_requests(scenario: Scenario) -> None:
 
 def _texts(place: int) -> dict[str, str]:
     subject = SUBJECTS[place % len(SUBJECTS)]
-    return {"name": f"見本　{letter(place)}", "address": ADDRESS[place % 4 > 0], "subject": f"{MARK}{subject}"}
+    return {
+        "name": f"見本　{placeholder_letter(place)}",
+        "address": ADDRESS[place % 4 > 0],
+        "subject": f"{MARK}{subject}",
+    }
 
 
 def load_open_requests(scenario: Scenario, timeline: Timeline) -> None:
     """Create the open sample requests, oldest first, and advance each to its stage in the fixture."""
     for place, item in enumerate(sorted(scenario.data["open_requests"], key=lambda item: -item["days"])):
         day = scenario.ago(item["days"])
-        texts = {"name": f"見本　{letter(place)}", "address": ADDRESS[True], "subject": f"{MARK}{item['subject']}"}
+        texts = {
+            "name": f"見本　{placeholder_letter(place)}",
+            "address": ADDRESS[True],
+            "subject": f"{MARK}{item['subject']}",
+        }
         case = receive_sample(texts, day, SAMPLE)
         if item["stage"] == "correcting":
             text = f"{MARK}対象となる年度を記入してください。"
@@ -120,7 +128,7 @@ def _send_correction(case: DisclosureRequest, day: date) -> Story:
     officer = yield Turn(Role.OFFICE, day, hour=15)
     draft = drafts.draft_letter(case, about=about, paper_day=day, actor=officer)
     words = decrypt_letter(draft)
-    head = {name: words[name] for name in drafts.HEAD}
+    head = {name: words[name] for name in drafts.HEADER_FIELDS}
     texts = {section["key"]: section["text"] for section in words["sections"]}
     draft = drafts.edit_letter(
         draft, number="見本第1号", paper_day=day, head=head, texts=texts, lock=draft.lock, actor=officer
@@ -148,7 +156,7 @@ def _refer(scenario: Scenario, case: DisclosureRequest, item: Mapping[str, Any],
         referral, is_held=True, found=[found], opinion="", lock=referral.lock, on=day, actor=SYSTEM
     )
     if item["stage"] == "answered":
-        attach_record(case.documents.get(), case.identity.opened("name"), day)
+        attach_sample_original(case.documents.get(), case.identity.opened("name"), day)
     if item["stage"] in ("decided", "notified"):
         day = scenario.ago(1)
         scope = deciding.Scope(checked_titles=[title_key(case.documents.get())])

@@ -7,7 +7,7 @@ from nerima_core.common import fiscal_year
 from nerima_core.common.working_days import working_day_on_or_after
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department, Role
-from nerima_privacy.home.demo.scenario import ACTION, Scenario, letter
+from nerima_privacy.home.demo.scenario import ACTION, Scenario, placeholder_letter
 from nerima_privacy.home.demo.timeline import Story, Timeline, Turn
 from oversight.safeguards.board import evidence
 from oversight.safeguards.board.scopes import Scope
@@ -35,12 +35,14 @@ def load_safeguards(scenario: Scenario, timeline: Timeline) -> None:
         plan = plans.plan_safeguards(plan, values=values, lock=0, actor=officer, on=begun)
     _designate(scenario)
     _train(scenario, plan)
-    for sheet in plan.sheets.exclude(department__in=_named(scenario, "unanswered")).select_related("department"):
-        timeline.add(_check(scenario, sheet))
+    for sheet in plan.sheets.exclude(department__in=_fixture_departments(scenario, "unanswered")).select_related(
+        "department"
+    ):
+        timeline.add(_self_check_story(scenario, sheet))
     _review_logs(scenario, timeline)
 
 
-def _named(scenario: Scenario, key: str) -> list[Department]:
+def _fixture_departments(scenario: Scenario, key: str) -> list[Department]:
     return [scenario.departments[one] for one in scenario.data["safeguards"][key]]
 
 
@@ -50,7 +52,14 @@ def _designate(scenario: Scenario) -> None:
     def add(**cells: str) -> None:
         number = next(numbers)
         lines.append(
-            RosterLine("", {"number": f"S{number}", "name": f"見本{letter(number // 26)}{letter(number)}", **cells})
+            RosterLine(
+                "",
+                {
+                    "number": f"S{number}",
+                    "name": f"見本{placeholder_letter(number // 26)}{placeholder_letter(number)}",
+                    **cells,
+                },
+            )
         )
 
     for kind, post in data["posts"].items():
@@ -84,19 +93,19 @@ def _train(scenario: Scenario, plan: SafeguardPlan) -> None:
     )
 
 
-def _check(scenario: Scenario, sheet: SelfCheck) -> Story:
+def _self_check_story(scenario: Scenario, sheet: SelfCheck) -> Story:
     day = scenario.ago(12)
     unmet = self_checks.ItemAnswer(CheckReply.UNMET, f"{MARK}持ち運びの記録簿を作成する。", scenario.ahead(20))
-    has_unmet = sheet.department in _named(scenario, "unmet")
+    has_unmet = sheet.department in _fixture_departments(scenario, "unmet")
     answers = {
         row.item_id: unmet if has_unmet and "持ち運ぶ" in row.text else self_checks.ItemAnswer(CheckReply.MET)
         for row in self_checks.answers_of(sheet, day)
     }
-    role = Role.HEAD if sheet.department in _named(scenario, "self_approved") else Role.CLERK
+    role = Role.HEAD if sheet.department in _fixture_departments(scenario, "self_approved") else Role.CLERK
     writer = yield Turn(role, day, sheet.department, hour=11)
     self_checks.answer_self_check(sheet, answers=answers, lock=0, actor=writer, on=day)
     self_checks.submit_self_check(sheet, actor=writer, on=day)
-    if sheet.department not in _named(scenario, "unapproved"):
+    if sheet.department not in _fixture_departments(scenario, "unapproved"):
         head = yield Turn(Role.HEAD, day, sheet.department, hour=15)
         self_checks.approve_self_check(sheet, actor=head, on=day)
 
@@ -107,7 +116,7 @@ def _review_logs(scenario: Scenario, timeline: Timeline) -> None:
         system.valid_from = fiscal_year.first_day(scenario.year)
         system.save_as(SYSTEM, action=ACTION)
     scope = Scope(scenario.year, scenario.today)
-    behind = {one.pk for one in _named(scenario, "unreviewed")}
+    behind = {one.pk for one in _fixture_departments(scenario, "unreviewed")}
     for one in evidence.periods(scope, evidence.systems(scope)):
         is_left = one.department_id in behind and one.due_on >= scenario.today
         if one.last < scenario.today and not is_left:

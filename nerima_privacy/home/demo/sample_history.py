@@ -12,7 +12,7 @@ from nerima_core.exchange.exports import whole
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role, Ward
 from nerima_core.organization.paper_approvals import PaperApproval
-from nerima_privacy.home.demo.registers import IMPORTED_DAYS_AGO, categories
+from nerima_privacy.home.demo.registers import IMPORTED_DAYS_AGO, data_category_values
 from nerima_privacy.home.demo.scenario import ACTION, Scenario
 from nerima_privacy.home.demo.timeline import Story, Turn
 from registry.activities.demo import MARK
@@ -49,7 +49,7 @@ def _change(scenario: Scenario, item: Mapping[str, Any]) -> Story:
     role = Role(item["by"])
     actor = yield Turn(role, day, None if role == Role.OFFICE else department)
     record = _record(scenario, item)
-    _choose_one_officer(role == Role.OFFICE)
+    _set_has_one_officer(role == Role.OFFICE)
     proposal = revise_record(
         record,
         title=item.get("title", f"{record.activity_name}に係る電算結合の変更について"),
@@ -58,7 +58,7 @@ def _change(scenario: Scenario, item: Mapping[str, Any]) -> Story:
         starts_on=scenario.before(item["days"] + item.get("days_late", 0)),
     )
     (draft,) = proposal.records()
-    answers = categories(ActivityVersion.objects.as_of(day).get(activity=record.activity_id))
+    answers = data_category_values(ActivityVersion.objects.as_of(day).get(activity=record.activity_id))
     drafting.edit_record(draft, values={**item["values"], **answers}, lock=draft.lock, actor=actor)
     late_reason = item.get("late_reason", "")
     if role == Role.CLERK:
@@ -68,7 +68,7 @@ def _change(scenario: Scenario, item: Mapping[str, Any]) -> Story:
         steps.submit_proposal(
             proposal, actor=actor, on=timezone.localdate(), late_reason=late_reason, on_paper=on_paper
         )
-    _choose_one_officer(False)
+    _set_has_one_officer(False)
     if role == Role.CLERK:
         head = yield Turn(Role.HEAD, day, department, hour=14)
         steps.approve_proposal(proposal, actor=head, on=timezone.localdate())
@@ -76,7 +76,7 @@ def _change(scenario: Scenario, item: Mapping[str, Any]) -> Story:
     settling.accept_proposal(proposal, actor=officer)
 
 
-def _choose_one_officer(is_alone: bool) -> None:
+def _set_has_one_officer(is_alone: bool) -> None:
     for ward in Ward.objects.exclude(has_one_officer=is_alone):
         ward.store_as(SYSTEM, action=ACTION, has_one_officer=is_alone)
 

@@ -24,12 +24,12 @@ ACTION = "load_demo"
 _TOKENS = UUID("8a1f5c52-6b0e-4d0b-9c57-2e4f7d3a9b61")
 
 
-def token(*parts: object) -> UUID:
+def stable_token(*parts: object) -> UUID:
     """Return a UUID derived from `parts`, so that a sample row gets the same token in every load."""
     return uuid5(_TOKENS, "/".join(map(str, parts)))
 
 
-def letter(place: int) -> str:
+def placeholder_letter(place: int) -> str:
     """Return the full-width letter (Ａ, Ｂ, …) for index `place`, used as a placeholder name."""
     return chr(ord("Ａ") + place % 26)
 

@@ -12,7 +12,7 @@ from registry.activities.demo import MARK
 from registry.records.models import Survey, SurveySheet
 from registry.records.surveys.services import answering, surveying
 
-OF_THE_PAPERS = 200  # persons reported for a use from the real documents that is still in force
+DEFAULT_PERSON_COUNT = 200  # persons reported for a use from the real documents that is still in force
 
 
 def load_last_survey(scenario: Scenario) -> None:
@@ -42,7 +42,7 @@ def _answer(scenario: Scenario, sheet: SurveySheet, on: date) -> None:
     }
     answers = {}
     for row in sheet.rows.all():
-        number = persons.get(("uses" if row.use_id else "provisions", row.activity_name), OF_THE_PAPERS)
+        number = persons.get(("uses" if row.use_id else "provisions", row.activity_name), DEFAULT_PERSON_COUNT)
         answers[row.pk] = answering.Answer(number, 12, None, f"{MARK}毎月1回", "", row.lock)
     answering.answer_survey(sheet, answers=answers, actor=SYSTEM)
     answering.submit_survey(sheet, actor=SYSTEM, on=on)

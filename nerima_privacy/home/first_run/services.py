@@ -32,7 +32,7 @@ _WORK = (ActivityVersion, PersonalFileVersion, Proposal, Meeting, Incident, Audi
 _IMPORTS = ("import_register", "migrate_record")
 
 
-def is_started() -> bool:
+def is_setup_done() -> bool:
     """Return whether the initial setup was completed, or the office has begun to work without it.
 
     Imported rows do not count as work, because imports may come before the setup.
@@ -53,7 +53,7 @@ def start_municipality(answers: Answers, *, actor: User) -> Ward:
     """
     rules.require_action(actor, ACTION)
     User.objects.select_for_update().earliest("pk")  # serializes double clicks; there may be no Ward row to lock
-    if is_started():
+    if is_setup_done():
         raise DomainError("初期設定は完了しています。変更は、「設定」の各画面で行ってください。")
     # Do this first. Otherwise saving the ward would rename an existing section (課) that has the office's default name.
     office = services.section_named(answers.office, actor=actor)

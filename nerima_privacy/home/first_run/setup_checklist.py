@@ -34,7 +34,7 @@ _MEANWHILE = {"receive_request": "請求の受付", "report_incident": "事故�
 
 
 @dataclass(frozen=True)
-class OutsetStep:
+class SetupStep:
     """One step of the setup checklist.
 
     `state` is its status label until it is done; `other_way` is a link in its note.
@@ -49,10 +49,10 @@ class OutsetStep:
 
 
 @dataclass(frozen=True)
-class Outset:
+class SetupChecklist:
     """The setup checklist of a new ward. `meanwhile` names the work that can be done before the steps are finished."""
 
-    steps: list[OutsetStep]
+    steps: list[SetupStep]
     meanwhile: str
 
     @property
@@ -60,7 +60,7 @@ class Outset:
         return sum(step.is_done for step in self.steps)
 
     @property
-    def first_open(self) -> OutsetStep:
+    def first_open(self) -> SetupStep:
         return next(step for step in self.steps if not step.is_done)
 
 
@@ -75,7 +75,7 @@ class _Facts(NamedTuple):
 _FACTS: ResultCache[_Facts] = ResultCache(room=USERS_A_DAY)
 
 
-def outset_of(user: User, today: date, trail: dict[int, object]) -> Outset | None:
+def setup_checklist_for(user: User, today: date, trail: dict[int, object]) -> SetupChecklist | None:
     """Return the setup checklist for the user's home page, or None if no step is open for this user.
 
     Also return None if the ward has not answered the initial setup questions.
@@ -90,7 +90,7 @@ def outset_of(user: User, today: date, trail: dict[int, object]) -> Outset | Non
     shown = [step for step in [*steps, _backup(user)] if step]
     if all(step.is_done for step in shown):
         return None
-    return Outset(shown, "と".join(words for action, words in _MEANWHILE.items() if rules.may(user, action)))
+    return SetupChecklist(shown, "と".join(words for action, words in _MEANWHILE.items() if rules.may(user, action)))
 
 
 def _read(user: User, today: date) -> _Facts:
@@ -109,7 +109,7 @@ def _count(rows: QuerySet) -> Subquery:
     return Subquery(rows.order_by().values(total=Func("pk", function="COUNT", output_field=IntegerField())))
 
 
-def _people(user: User, facts: _Facts) -> OutsetStep | None:
+def _people(user: User, facts: _Facts) -> SetupStep | None:
     if not rules.may(user, "edit_organization"):
         return None
     title = "組織と利用者を取り込む"
@@ -117,8 +117,8 @@ def _people(user: User, facts: _Facts) -> OutsetStep | None:
         button = StepLink("初期パスワードを発行", reverse("issue_first_passwords"))
         if not facts.has_staff:
             button = StepLink("利用者を取り込む", reverse("import_register", args=["users"]))
-        return OutsetStep(title, f"{facts.sections:,}課、{facts.people:,}人を登録しました。", True, button=button)
-    return OutsetStep(
+        return SetupStep(title, f"{facts.sections:,}課、{facts.people:,}人を登録しました。", True, button=button)
+    return SetupStep(
         title,
         "現在のExcelやCSVを、組織、利用者の順に取り込みます。",
         False,
@@ -127,20 +127,20 @@ def _people(user: User, facts: _Facts) -> OutsetStep | None:
     )
 
 
-def _registers(user: User, facts: _Facts) -> OutsetStep | None:
+def _registers(user: User, facts: _Facts) -> SetupStep | None:
     codes = {register.list_url: register.code for register in presenting.open_registers(user)}
     lists = [route for route in _REGISTERS if route in codes and features.is_on(route)]
     if not lists:
         return None
     title = "台帳を取り込む"
     if facts.has_entry:
-        return OutsetStep(
+        return SetupStep(
             title, "台帳に登録があります。", True, button=StepLink("続けて取り込む", reverse("import_list"))
         )
     names = list(dict.fromkeys(_REGISTERS[route] for route in lists))
     order = "、".join(names) + ("の順" if len(names) > 1 else "")
     forms = [route for route in ("create_activity", "create_personal_file") if rules.may(user, route)]
-    return OutsetStep(
+    return SetupStep(
         title,
         f"現在のExcelやCSVを、{order}に取り込みます。",
         False,
@@ -149,23 +149,23 @@ def _registers(user: User, facts: _Facts) -> OutsetStep | None:
     )
 
 
-def _settings(user: User, unconfirmed: list[Setting]) -> OutsetStep:
+def _settings(user: User, unconfirmed: list[Setting]) -> SetupStep:
     if not unconfirmed:
-        return OutsetStep("設定を確認する", "未確認の設定はありません。", True)
+        return SetupStep("設定を確認する", "未確認の設定はありません。", True)
     names = "、".join(setting.title for setting in unconfirmed[:_NAMED_SETTINGS])
     if len(unconfirmed) > _NAMED_SETTINGS:
         names += "など"
     # The secretariat may make only one setting, and may not open the list of settings.
     url = reverse("first_steps") if rules.may(user, "first_steps") else unconfirmed[0].url
     title = f"設定を確認する（{len(unconfirmed)}件）"
-    return OutsetStep(title, f"{names}が未確認です。", False, "未確認", StepLink("設定を確認", url))
+    return SetupStep(title, f"{names}が未確認です。", False, "未確認", StepLink("設定を確認", url))
 
 
-def _backup(user: User) -> OutsetStep | None:
+def _backup(user: User) -> SetupStep | None:
     if not (settings.WATCH_OPERATION and rules.may(user, "system_state")):
         return None
     title = "バックアップを始める"
     if backups.has_succeeded():
-        return OutsetStep(title, "初回のバックアップが終わりました。", True)
+        return SetupStep(title, "初回のバックアップが終わりました。", True)
     note = "サーバーの担当者に、毎晩のバックアップを依頼します。初回が終わると完了になります。"
-    return OutsetStep(title, note, False, "未実施", StepLink("手順を表示", reverse("system_state")))
+    return SetupStep(title, note, False, "未実施", StepLink("手順を表示", reverse("system_state")))

@@ -62,7 +62,7 @@ class RowGroup:
         return {str(source.list_url): source.title for source in self.rest if source.list_url}
 
 
-def by_week(batch: Batch) -> list[Batch]:
+def split_by_week(batch: Batch) -> list[Batch]:
     """Split a batch into this week's tasks, later tasks and housekeeping, so that no summary row mixes them.
 
     A source returns its most urgent tasks first, so the unread tasks join the part with the last task read.
@@ -84,7 +84,7 @@ def _last_rank(rows: list[WorklistRow]) -> int:
     return max((row.rank for row in rows if not row.task.is_handed_over), default=-1)
 
 
-def pile_of(batches: Sequence[Batch], room: int) -> RowGroup:
+def build_row_group(batches: Sequence[Batch], room: int) -> RowGroup:
     """Merge the batches into home page rows, most urgent first, and limit the ordinary rows to `room`.
 
     The tasks of one case share a row, and many tasks of one source become a summary row.
@@ -94,7 +94,7 @@ def pile_of(batches: Sequence[Batch], room: int) -> RowGroup:
     long_batches = []
     for batch in batches:
         single = batch.rows
-        if foldable := _foldable(batch):
+        if foldable := _rows_to_summarize(batch):
             long_batches.append(batch._replace(rows=foldable))
             single = [row for row in batch.rows if _keeps_its_row(row, batch)]
         else:
@@ -110,15 +110,15 @@ def pile_of(batches: Sequence[Batch], room: int) -> RowGroup:
             else:
                 left.append(row)
         if left:
-            rows.append(_folded(batch._replace(rows=left), room))
+            rows.append(_summary_row(batch._replace(rows=left), room))
         else:
             rest[batch.source] += len(batch.unread)
     for of_case in by_case.values():
         rows += _case_rows(with_approvals_for_duties(of_case))
-    return _cut_short(rows, rest, room)
+    return _limit_rows(rows, rest, room)
 
 
-def _cut_short(rows: list[WorklistRow], rest: Counter[TaskSource], room: int) -> RowGroup:
+def _limit_rows(rows: list[WorklistRow], rest: Counter[TaskSource], room: int) -> RowGroup:
     """Return a RowGroup with at most `room` ordinary rows, and count the tasks of the dropped rows in `rest`.
 
     The user's own prompt rows (such as legal duties), returned rows and later, collapsed rows are always kept.
@@ -141,7 +141,7 @@ def _case_rows(rows: list[WorklistRow]) -> list[WorklistRow]:
     """
     deeds: list[WorklistRow] = []
     for row in sorted(rows, key=lambda row: (row.task.countdown is None, not row.source.is_legal, row.source.order)):
-        twin = next((place for place, deed in enumerate(deeds) if _is_same_deed(row, deed)), None)
+        twin = next((place for place, deed in enumerate(deeds) if _is_same_task(row, deed)), None)
         if twin is None:
             deeds.append(row)
         elif row.is_current and not deeds[twin].is_current:
@@ -155,7 +155,7 @@ def _place_in_case(row: WorklistRow) -> tuple[object, ...]:
     return not row.is_current, row.priority is Priority.HOUSEKEEPING, row.source.is_last_step, urgency(row)
 
 
-def _is_same_deed(row: WorklistRow, other: WorklistRow) -> bool:
+def _is_same_task(row: WorklistRow, other: WorklistRow) -> bool:
     return row.source is not other.source and row.task.key == other.task.key
 
 
@@ -170,7 +170,7 @@ def _keeps_its_row(row: WorklistRow, batch: Batch) -> bool:
     return row.is_prompt and not row.task.is_awaited and not (batch.unread and row.source.priority is Priority.PROMPT)
 
 
-def _foldable(batch: Batch) -> list[WorklistRow]:
+def _rows_to_summarize(batch: Batch) -> list[WorklistRow]:
     """Return the batch's rows to merge into a summary row, or [] if it has too few tasks.
 
     Two are enough if their departments have no user account.
@@ -186,7 +186,7 @@ def _is_unattended(batch: Batch) -> bool:
     return all(row.task.is_unattended for row in batch.rows)
 
 
-def _folded(batch: Batch, room: int) -> WorklistRow:
+def _summary_row(batch: Batch, room: int) -> WorklistRow:
     """Return one summary row for the batch, ranked as its most urgent task and linking to a list of just
     these tasks.
     """
@@ -206,10 +206,10 @@ def _folded(batch: Batch, room: int) -> WorklistRow:
         button=f"{len(ranks):,}件を表示",
         detail="担当する課に、処理できるアカウントがありません。" if _is_unattended(batch) else "",
     )
-    return first._replace(task=task, folded=ranks, departments=_shares(batch, ranks, url))
+    return first._replace(task=task, folded=ranks, departments=_department_counts(batch, ranks, url))
 
 
-def _shares(batch: Batch, ranks: list[int], url: str) -> list[tuple[str, int, str]]:
+def _department_counts(batch: Batch, ranks: list[int], url: str) -> list[tuple[str, int, str]]:
     if not batch.departments:
         return []
     counts = Counter(batch.departments[rank] for rank in ranks)

@@ -9,7 +9,7 @@ from nerima_core.history.result_cache import ResultCache
 from nerima_core.organization.models import Assignment, Role
 from nerima_core.organization.models.users import in_service
 from nerima_core.organization.permissions import RULES
-from nerima_core.organization.permissions.delegated_actions import GIVEN
+from nerima_core.organization.permissions.delegated_actions import ASSIGNED_WORK_ACTIONS
 from nerima_core.organization.roles import Post
 from nerima_core.web.tasks import TaskSource
 from nerima_privacy.home.worklist.rows import Tier, WorklistRow
@@ -40,7 +40,7 @@ def is_left_to_staff(source: TaskSource) -> bool:
 
 def _staff_roles(source: TaskSource) -> set[str]:
     roles = set(source.staff_roles)
-    if not GIVEN.keys().isdisjoint(source.actions):
+    if not ASSIGNED_WORK_ACTIONS.keys().isdisjoint(source.actions):
         roles.add(Role.IT)
     granted = {role for action in source.actions for role in RULES[action].grants}
     return roles & granted & set(source.roles or granted)

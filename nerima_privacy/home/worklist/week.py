@@ -69,7 +69,7 @@ def _week_heading(rows: Sequence[WorklistRow], today: date) -> str:
 
 
 @dataclass(frozen=True)
-class Fold:
+class CollapsibleSection:
     """A collapsible section of the home page, with the later or housekeeping tasks of one category."""
 
     kind: str
@@ -93,7 +93,7 @@ class Fold:
         return list(counts.items())
 
 
-def folds(own: RowGroup) -> list[Fold]:
+def collapsible_sections(own: RowGroup) -> list[CollapsibleSection]:
     """Group the user's later and housekeeping tasks into collapsible sections by category.
 
     A section of later tasks starts open if it has a draft. All of them do if there are few and nothing else is shown,
@@ -107,7 +107,7 @@ def folds(own: RowGroup) -> list[Fold]:
     is_open = not own.current.rows and later <= _FEW
     kinds = dict.fromkeys([*_KINDS.values(), _OTHERS, HOUSEKEEPING])
     return [
-        Fold(kind, groups[kind], kind != HOUSEKEEPING and (is_open or _has_draft(groups[kind])))
+        CollapsibleSection(kind, groups[kind], kind != HOUSEKEEPING and (is_open or _has_draft(groups[kind])))
         for kind in kinds
         if kind in groups
     ]

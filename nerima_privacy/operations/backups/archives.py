@@ -185,7 +185,7 @@ def read(path: Path, identity: Path) -> str:
             raise DomainError(
                 f"このバックアップは {about['engine']} のものです。同じ種類のデータベースに復元してください。"
             )
-        if schema_version.unknown(
+        if schema_version.unknown_migrations(
             (app, name) for app, name in about.get("migrations", [])
         ):  # the first backups name none
             raise DomainError(

@@ -34,7 +34,7 @@ def installed(name: str) -> dict[int, str]:
     return found
 
 
-def of_server(name: str) -> str:
+def matching_server_version(name: str) -> str:
     """Return the path of the PostgreSQL program `name` that matches the server's major version.
 
     Raises OtherClient if that version is not installed.
@@ -56,4 +56,4 @@ def for_restore(dump: Path) -> str:
     for version in sorted(found, key=lambda version: (version < own, abs(version - own))):
         if not subprocess.run([found[version], "--list", dump], capture_output=True, check=False).returncode:  # noqa: S603
             return found[version]
-    return of_server("pg_restore")  # running it will report what is wrong with the file
+    return matching_server_version("pg_restore")  # running it will report what is wrong with the file

@@ -21,7 +21,7 @@ from nerima_privacy.operations.backups.errors import Damaged, NotEmpty, ToolFail
 def copy_to(path: Path) -> None:
     """Everything that is committed at one moment; others go on writing. Raises Damaged, OtherClient, ToolFailed."""
     if connection.vendor == "postgresql":
-        _run_client(clients.of_server("pg_dump"), "--format=custom", f"--file={path}")
+        _run_client(clients.matching_server_version("pg_dump"), "--format=custom", f"--file={path}")
         return
     _copy(sqlite3.connect(f"file:{_file()}?mode=ro", uri=True), sqlite3.connect(path))
     _require_sound(path)

@@ -18,7 +18,9 @@ def check_accounts() -> Iterator[Finding]:
     for method, variable in ((SignInMethod.LDAP, "LDAP_SERVER"), (SignInMethod.OPENID, "OIDC_SERVER")):
         if not getattr(settings, variable):
             stranded = [user for user in users if user.sign_in_method == method]
-            yield from _named(stranded, f"{variable} が未設定のため、認証基盤でログインできない利用者", _MAKE_LOCAL)
+            yield from _warn_about_users(
+                stranded, f"{variable} が未設定のため、認証基盤でログインできない利用者", _MAKE_LOCAL
+            )
     if settings.LDAP_SERVER:
         yield from _check_in_ldap(users)
 
@@ -35,34 +37,34 @@ def _check_in_ldap(users: Sequence[User]) -> Iterator[Finding]:
     except directory.Unavailable:
         yield warning("利用者をディレクトリーと照合できません。接続できるようになると、自動で照合します。")
         return
-    yield from _named(
+    yield from _warn_about_users(
         [user for user in users if any(entry.hides_flags for entry in entries[user.username])],
         "userAccountControl を読み取れないため、ディレクトリーで無効にされても有効とみなされる利用者",
         "LDAP_BIND_DN のアカウントに、userAccountControl と accountExpires の読取りを許可してください。",
     )
     missing = [user for user in users if not entries[user.username]]
-    yield from _named(
+    yield from _warn_about_users(
         [user for user in missing if user.sign_in_method == SignInMethod.LDAP],
         "ディレクトリーに見つからなくなり、ログインできない利用者",
         f"{_DEACTIVATE}在職者は、利用者名と LDAP_BASE_DN を確認してください。{_MAKE_LOCAL}",
     )
-    yield from _named(
+    yield from _warn_about_users(
         [user for user in missing if user.uses_local_password],
         "ディレクトリーになく、このシステムのパスワードを使用する利用者",
         _DEACTIVATE,
     )
-    yield from _named(
+    yield from _warn_about_users(
         [user for user in missing if user.sign_in_method == SignInMethod.OPENID],
         "ディレクトリーになく、OpenID Connect でログインする利用者",
         _DEACTIVATE,
     )
-    yield from _named(
+    yield from _warn_about_users(
         [user for user in users if user.sign_in_method == SignInMethod.LOCAL and user not in missing],
         "ディレクトリーで無効にされても、このシステムのパスワードでログインできる利用者",
         "認証基盤に戻すには、restore_sign_in 利用者名 --directory --reason 理由 を実行します。",
     )
 
 
-def _named(users: Sequence[User], subject: str, remedy: str) -> Iterator[Finding]:
+def _warn_about_users(users: Sequence[User], subject: str, remedy: str) -> Iterator[Finding]:
     if users:
         yield warning(f"{subject}：{'、'.join(user.username for user in users)}。{remedy}")

@@ -34,7 +34,7 @@ def strict_remedy(error: OSError, usual: str) -> str:
     return usual
 
 
-def authority_file_fault(variable: str) -> str:
+def ca_file_error(variable: str) -> str:
     """Return why the CA certificate file in the setting `variable` is unusable, or "" if it is usable or unset."""
     path = getattr(settings, variable)
     if not path:

@@ -69,10 +69,10 @@ def _sign_in_page(address: str) -> Iterator[Finding]:
 
 def check_directory() -> Iterator[Finding]:
     """Check the LDAP settings, and search each LDAP server with the application's own account."""
-    if faults := directory.setting_faults():
+    if faults := directory.setting_errors():
         yield from map(Finding, faults)
         return
-    if settings.LDAP_SERVER and (fault := causes.authority_file_fault("LDAP_CA_FILE")):
+    if settings.LDAP_SERVER and (fault := causes.ca_file_error("LDAP_CA_FILE")):
         yield Finding(fault)
         return
     answers, failures = [], []
@@ -93,7 +93,7 @@ def check_openid_connect() -> Iterator[Finding]:
     """
     if not settings.OIDC_SERVER:
         return
-    if fault := causes.authority_file_fault("OIDC_CA_FILE"):
+    if fault := causes.ca_file_error("OIDC_CA_FILE"):
         yield Finding(fault)
         return
     provider = get_adapter().get_provider(None, "directory")

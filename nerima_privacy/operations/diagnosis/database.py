@@ -19,14 +19,14 @@ from nerima_privacy.operations.diagnosis.machine import check_recipient, is_prod
 from nerima_privacy.operations.health import problems
 from nerima_privacy.operations.health.parts import parts
 
-_WAYS_OUT = {
+_REMEDIES = {
     "pg_hba.conf": "pg_hba.conf に、この利用者とデータベースの行を追加し、PostgreSQL を再読込みしてください。",
     "Peer authentication": "サービスの利用者として実行してください（nerima-privacy as-service）。",
     "password": "DATABASE_URL のパスワードを確認してください。",
     "does not exist": "createuser と createdb で、DATABASE_URL の利用者とデータベースを作成してください。",
 }
 # https://sqlite.org/wal.html#walresetbug: the release that fixes the bug, and the backports per release series.
-_WAL_RESET_MENDED = (3, 51, 3)
+_WAL_RESET_FIXED = (3, 51, 3)
 _WAL_RESET_BACKPORTS = {(3, 44): (3, 44, 6), (3, 50): (3, 50, 7)}
 
 
@@ -38,7 +38,7 @@ def check_connection() -> Iterator[Finding]:
         connection.introspection.table_names()
     except (Error, driver.Error) as error:
         usual = "DATABASE_URL と VAR_DIR、データベースの起動（pg_lsclusters）を確認してください。"
-        remedy = next((advice for said, advice in _WAYS_OUT.items() if said in str(error)), usual)
+        remedy = next((advice for said, advice in _REMEDIES.items() if said in str(error)), usual)
         yield Finding(f"データベースに接続できません（{first_line(error)}）。{remedy}")
 
 
@@ -47,7 +47,7 @@ def check_tables(*, will_migrate: bool = False) -> Iterator[Finding]:
 
     With `will_migrate`, the tables of an earlier release are accepted.
     """
-    if refusals := schema_version.refusals(will_migrate=True, will_upgrade=will_migrate):
+    if refusals := schema_version.startup_errors(will_migrate=True, will_upgrade=will_migrate):
         yield from map(Finding, refusals)
     elif not has_tables():
         yield Finding(
@@ -93,8 +93,8 @@ def check_clients() -> Iterator[Finding]:
     if connection.vendor != "postgresql":
         return
     try:
-        clients.of_server("pg_dump")
-        clients.of_server("pg_restore")
+        clients.matching_server_version("pg_dump")
+        clients.matching_server_version("pg_restore")
     except OtherClient as missing:
         yield Finding(str(missing))
     version = clients.server_version()
@@ -109,7 +109,7 @@ def check_sqlite() -> Iterator[Finding]:
     This can happen only on a processor for which pysqlite3 has no wheel.
     """
     version = sqlite3.sqlite_version_info
-    is_mended = version >= _WAL_RESET_BACKPORTS.get(version[:2], _WAL_RESET_MENDED)
+    is_mended = version >= _WAL_RESET_BACKPORTS.get(version[:2], _WAL_RESET_FIXED)
     if connection.vendor == "sqlite" and is_production() and not is_mended:
         yield Finding(
             f"SQLite {'.'.join(map(str, version))} には、データベースが破損する不具合があります（WAL-reset bug）。"
@@ -141,7 +141,7 @@ def check_operation() -> Iterator[Finding]:
     does.
     """
     yield from (Finding(f"{part.name}：{part.fault}") for part in parts() if part.fault)
-    with municipality.holding(reads_on_demand=True):
+    with municipality.cache_scope(reads_on_demand=True):
         found = problems.problems(timezone.now())
     # `parts` already reports the worker
     yield from (Finding(f"{one.fact}{one.remedy}") for one in found if one.code != "worker")

@@ -29,7 +29,7 @@ def cause_of(url: str, failure: directory.Unavailable) -> str:
     if str(failure) in _REFUSALS:
         return _REFUSALS[str(failure)]
     try:
-        _shake_hands(url)
+        _try_tls_handshake(url)
     except OSError as error:
         return connection_cause(error, server="LDAP_SERVER", authority="LDAP_CA_FILE")
     except ValueError:
@@ -37,7 +37,7 @@ def cause_of(url: str, failure: directory.Unavailable) -> str:
     return f"TLS では接続できますが、検索に失敗しました（{failure}）。LDAP_SERVER と、接続先のログを確認してください。"
 
 
-def _shake_hands(url: str) -> None:
+def _try_tls_handshake(url: str) -> None:
     parts = urlsplit(url)
     if not parts.hostname:
         raise ValueError(url)

@@ -12,7 +12,7 @@ from django.db import Error
 from django.db.models import F
 
 from nerima_core.notices import delivery
-from nerima_core.notices.smtp_replies import REFUSES_RELAY, WANTS_SIGN_IN, WANTS_TLS, is_temporary, words_of
+from nerima_core.notices.smtp_replies import REFUSES_RELAY, WANTS_SIGN_IN, WANTS_TLS, is_temporary, normalized_reply
 from nerima_core.notices.tasks import SUBJECT_START
 from nerima_core.organization.models import User
 from nerima_core.organization.models.users import in_service
@@ -32,7 +32,7 @@ def check_mail(test_address: str = "") -> Iterator[Finding]:
         message = "EMAIL_HOST が未設定のため、メールでは通知しません。必要なら、メールサーバーを設定してください。"
         yield Finding(message, is_warning=not test_address)
         return
-    if fault := causes.authority_file_fault("EMAIL_CA_FILE"):
+    if fault := causes.ca_file_error("EMAIL_CA_FILE"):
         yield Finding(fault)
         return
     if settings.DEFAULT_FROM_EMAIL.endswith("@localhost"):
@@ -99,7 +99,7 @@ def _server_fault(failure: delivery.ServerFault) -> Finding:
 
 def _remedy(failure: delivery.ServerFault) -> str:
     error = failure.__cause__
-    reply = words_of(str(failure))
+    reply = normalized_reply(str(failure))
     if isinstance(error, OSError) and not isinstance(error, smtplib.SMTPException):
         return causes.connection_cause(error, server="EMAIL_HOST、EMAIL_PORT", authority="EMAIL_CA_FILE")
     if error and isinstance(error.__context__, TimeoutError):

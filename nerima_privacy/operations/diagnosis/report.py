@@ -64,7 +64,7 @@ INSTALLATION = [
 BEFORE_UPGRADE = [*_basics(will_migrate=True), Check("stopped", "サービスの停止", database.check_stopped, "tables")]
 # The checks repeated after an upgrade. A release may need the operator to change packages, files under /etc, or
 # connections to other machines.
-_OUTLASTING = {
+_POST_UPGRADE_CODES = {
     "packages",
     "system_files",
     "database",
@@ -87,12 +87,12 @@ def installation_checks(test_address: str) -> Iterator[Check]:
             yield check
 
 
-def left_after_upgrade() -> list[Result]:
+def post_upgrade_problems() -> list[Result]:
     """Run the post-upgrade checks, and return the results that need the operator's attention.
 
     Mail is checked only if a server is configured, because a ward may choose not to use mail.
     """
-    codes = _OUTLASTING | ({"mail"} if settings.MAIL_SERVER["host"] else set())
+    codes = _POST_UPGRADE_CODES | ({"mail"} if settings.MAIL_SERVER["host"] else set())
     return [result for result in results(one for one in INSTALLATION if one.code in codes) if result.messages]
 
 

@@ -26,7 +26,7 @@ _KEY = "last-backup"
 
 
 @dataclass(frozen=True)
-class Backups:
+class BackupStatus:
     """The status of the backups.
 
     `made_at` is when the last complete backup was made, and `failed_at` when a later attempt failed. `is_cramped` says
@@ -38,7 +38,7 @@ class Backups:
     is_cramped: bool
 
 
-def scarce_room(folder: Path) -> int | None:
+def free_bytes_if_low(folder: Path) -> int | None:
     """Return the free bytes on the disk of `folder` if it is nearly full, otherwise None."""
     try:
         total, _, free = shutil.disk_usage(folder)
@@ -48,7 +48,7 @@ def scarce_room(folder: Path) -> int | None:
 
 
 @contextmanager
-def recorded(folder: Path) -> Iterator[None]:
+def recording_outcome(folder: Path) -> Iterator[None]:
     """Wrap the making of a backup in `folder`, and record whether it succeeded.
 
     If the outcome cannot be recorded, the attempt's marker file remains, which counts as a failure.
@@ -64,10 +64,10 @@ def recorded(folder: Path) -> Iterator[None]:
             "at": timezone.now().timestamp(),
             "made_at": made_at and made_at.timestamp(),
             "has_failed": has_failed,
-            "is_cramped": scarce_room(folder) is not None,
+            "is_cramped": free_bytes_if_low(folder) is not None,
         }
         with suppress(OSError):
-            with temp_files.whole_file(_path()) as file:
+            with temp_files.atomic_file(_path()) as file:
                 file.write(json.dumps(note).encode())
             _marker().unlink(missing_ok=True)
             _path().chmod(0o644)  # root may have run this backup by hand
@@ -81,7 +81,7 @@ def has_succeeded() -> bool:
     return (archives.last_made() or read().made_at) is not None
 
 
-def read() -> Backups:
+def read() -> BackupStatus:
     """Return the status of the backups across all hosts. Takes one query on PostgreSQL and none on SQLite."""
     notes: list[dict[str, Any]] = []
     made = [archives.last_made()]
@@ -95,10 +95,12 @@ def read() -> Backups:
         made.append(shared["made_at"] and datetime.fromtimestamp(shared["made_at"], UTC))
     made_at = max(filter(None, made), default=None)
     if not notes:
-        return Backups(made_at, None, is_cramped=False)
+        return BackupStatus(made_at, None, is_cramped=False)
     last = max(notes, key=lambda note: note["at"])
     at = datetime.fromtimestamp(last["at"], UTC)
-    return Backups(made_at, at if last["has_failed"] and not (made_at and made_at > at) else None, last["is_cramped"])
+    return BackupStatus(
+        made_at, at if last["has_failed"] and not (made_at and made_at > at) else None, last["is_cramped"]
+    )
 
 
 def _marker() -> Path:

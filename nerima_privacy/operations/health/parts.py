@@ -43,7 +43,7 @@ def _database_and_worker() -> tuple[str, str]:
     except DatabaseError:
         return "応答がありません。データベースのサーバーと DATABASE_URL を確認してください。", ""
     worker = "" if any(applied.values()) else "停止しています。db_worker のサービスを起動してください。"
-    if schema_version.unknown(applied):
+    if schema_version.unknown_migrations(applied):
         return "テーブルがプログラムより新しい版です。同じ版のプログラムで、サービスを再起動してください。", worker
     if not _newest_migrations() <= applied.keys():
         return f"テーブルが更新されていません。{settings.MANAGE_COMMAND} migrate を実行してください。", worker

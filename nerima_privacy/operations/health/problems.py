@@ -23,7 +23,7 @@ from oversight.audits.models import TrailCheck
 OVERDUE = timedelta(hours=26)  # age at which a nightly backup or verification is overdue
 FIRST_BACKUP_WITHIN = timedelta(days=7)  # counted from the initial setup
 CODES = ("backup", "backup-disk", "disk", "verification", "trail", "worker", "mail", "undelivered", "chores")
-DEMO_IS_CALM = "見本の区のため、バックアップと履歴の検証の未実施は警告しません。"
+DEMO_WARNINGS_OFF_NOTE = "見本の区のため、バックアップと履歴の検証の未実施は警告しません。"
 
 
 @dataclass(frozen=True)
@@ -83,24 +83,24 @@ def _demo_clerks() -> QuerySet:
 def remarks() -> list[str]:
     """Return notes on why the operator may miss warnings: this is a demo ward, or no mail server is configured."""
     if _demo_clerks().exists():
-        return [DEMO_IS_CALM]
+        return [DEMO_WARNINGS_OFF_NOTE]
     return (
         [] if settings.MAIL_SERVER["host"] else ["メールサーバー（EMAIL_HOST）が未設定のため、メールでは通知しません。"]
     )
 
 
-def _failed_backup(made: backups.Backups) -> Iterator[Problem]:
+def _failed_backup(made: backups.BackupStatus) -> Iterator[Problem]:
     if made.failed_at:
         fact = f"{_moment(made.failed_at)}のバックアップに失敗しました。"
         remedy = f"バックアップのログで原因を確認し、{settings.BACKUP_COMMAND} をもう一度実行してください。"
         yield Problem("backup", "バックアップ", "失敗", fact, remedy)
 
 
-def _overdue_backup(made: backups.Backups, now: datetime, is_new: bool) -> Iterator[Problem]:
+def _overdue_backup(made: backups.BackupStatus, now: datetime, is_new: bool) -> Iterator[Problem]:
     if made.failed_at or (made.made_at and now - made.made_at <= OVERDUE):
         return
     remedy = f"{settings.BACKUP_COMMAND} を実行し、毎晩の自動実行（タイマー）を確認してください。"
-    state, fact = _not_since("バックアップ", made.made_at)
+    state, fact = _overdue_state_and_fact("バックアップ", made.made_at)
     yield Problem("backup", "バックアップ", state, fact, remedy, is_expected=is_new and made.made_at is None)
 
 
@@ -109,10 +109,10 @@ def _overdue_verification(ended_at: datetime | None, begun_at: datetime, now: da
         remedy = localize(
             "db_worker のサービスとログを確認してください。情報公開課は「履歴の検証」からも実行できます。"
         )
-        yield Problem("verification", "履歴の検証", *_not_since("履歴の検証", ended_at), remedy)
+        yield Problem("verification", "履歴の検証", *_overdue_state_and_fact("履歴の検証", ended_at), remedy)
 
 
-def _not_since(subject: str, last: datetime | None) -> tuple[str, str]:
+def _overdue_state_and_fact(subject: str, last: datetime | None) -> tuple[str, str]:
     if last is None:
         return "未実施", f"{subject}が一度も実施されていません。"
     return "遅延", f"{subject}が、{_moment(last)}から実施されていません。"
@@ -125,12 +125,12 @@ def _trail(faults: int) -> Iterator[Problem]:
         yield Problem("trail", "履歴の検証", "異常", fact, remedy)
 
 
-def _disks(made: backups.Backups) -> Iterator[Problem]:
+def _disks(made: backups.BackupStatus) -> Iterator[Problem]:
     folders = {Path(settings.VAR_DIR), Path(settings.VAR_DIR) / "files"}
     if connection.vendor == "sqlite":
         folders.add(Path(connection.settings_dict["NAME"]).parent)
     remedy = "不要なファイルを削除するか、ディスクを増設してください。"
-    if scarce := [(free, folder) for folder in folders if (free := backups.scarce_room(folder)) is not None]:
+    if scarce := [(free, folder) for folder in folders if (free := backups.free_bytes_if_low(folder)) is not None]:
         free, folder = min(scarce)
         yield Problem(
             "disk",

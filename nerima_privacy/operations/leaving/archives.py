@@ -33,7 +33,7 @@ from nerima_core.files.models import KeptPaper, StoredFile
 from nerima_core.files.storage import place_of, store
 from nerima_core.history import signing
 from nerima_core.history.consistent_reads import snapshot
-from nerima_core.history.encrypted_texts import KeyedTextField, is_clear
+from nerima_core.history.encrypted_texts import KeyedTextField, is_plaintext
 from nerima_core.history.links import Link
 from nerima_core.history.sealed import STAND_IN, SealedField
 from nerima_privacy.operations.leaving import tables
@@ -50,7 +50,7 @@ def write(path: Path, at: datetime, *, opens_sealed: bool) -> list[str]:
     `opens_sealed`: encrypted texts of 開示等請求 stand in it in clear. Answers which stored files are not in it as they
     were stored, by their digests. Raises WardKeyMissing.
     """
-    with temp_files.whole_file(path) as file, ZipFile(file, "w", ZIP_DEFLATED) as archive:
+    with temp_files.atomic_file(path) as file, ZipFile(file, "w", ZIP_DEFLATED) as archive:
         archive.writestr("はじめに.txt", _introduction(at, opens_sealed=opens_sealed))  # released
         with snapshot():
             _add_tables(archive, opens_sealed=opens_sealed)
@@ -93,7 +93,7 @@ def _cell(row: Any, field: Field, *, opens_sealed: bool) -> str:
     value = field.value_from_object(row)
     if isinstance(field, SealedField) and value:
         return opened(getattr(row, "instance", row), field.name, reads=True) if opens_sealed else field.in_words(value)
-    if isinstance(field, KeyedTextField) and value and not is_clear(value):
+    if isinstance(field, KeyedTextField) and value and not is_plaintext(value):
         return str(getattr(row, field.name)) if opens_sealed else STAND_IN
     if isinstance(row, Link) and field.name == "content" and not opens_sealed and is_withheld(row):
         return ""  # the encrypted texts stand in it, and would outlive their erasure here

@@ -29,7 +29,7 @@ from nerima_privacy.public.registers import open_today
 from nerima_privacy.public.setting import Setting
 from nerima_privacy.public.site import attachments, register_pdfs
 from nerima_privacy.public.site.attachments import Attachment
-from nerima_privacy.public.site.catalog import Listed
+from nerima_privacy.public.site.catalog import PageSummary
 from nerima_privacy.public.site.middleware import ASSETS, ROOT
 
 _LINK = re.compile(rf'(?<= )(href|src|action)="({ROOT}[^"]*)"')
@@ -71,7 +71,7 @@ class Archive:
         self._expected = 0
         self._written = 0
 
-    def write(self, pages: Mapping[str, Listed], former: Collection[str]) -> None:
+    def write(self, pages: Mapping[str, PageSummary], former: Collection[str]) -> None:
         """Write the front page, `pages`, the `former` URLs that still exist, everything they link to, and the
         attachments.
         """
@@ -94,18 +94,18 @@ class Archive:
         """
         for register in open_today(self._setting):
             name = f"{attachments.FOLDER}/{register.code}"
-            for url, file in register_pdfs.prints(register, self._setting):
+            for url, file in register_pdfs.print_sheets_and_volume(register, self._setting):
                 self._add(file_name(url) if url else f"{name}.pdf", file)
             table = open_data.as_table(register, self._setting, partial(self._absolute, name))
             self._add(f"{name}.xlsx", BytesIO(xlsx_bytes(*table, title=str(register.label))))
 
-    def _write_attachments(self, pages: Mapping[str, Listed]) -> None:
+    def _write_attachments(self, pages: Mapping[str, PageSummary]) -> None:
         contents = [
             Attachment(f"{register.code}.{suffix}", str(register.label), "全件")
             for register in open_today(self._setting)
             for suffix in ("pdf", "xlsx")
         ]
-        for name, attachment in attachments.copies(self._target.namelist(), pages, self._setting):
+        for name, attachment in attachments.documents_to_copy(self._target.namelist(), pages, self._setting):
             self._copy(name, f"{attachments.FOLDER}/{attachment.name}")
             contents.append(attachment)
         if notice := attachments.assessment_notice(self._setting):

@@ -12,7 +12,7 @@ from nerima_core.printing import glyphs, pdf, pdf_cache
 from nerima_privacy.public import assessments
 from nerima_privacy.public.registers import KINDS
 from nerima_privacy.public.setting import Setting
-from nerima_privacy.public.site.catalog import Listed
+from nerima_privacy.public.site.catalog import PageSummary
 from nerima_privacy.public.site.middleware import ROOT
 
 FOLDER = "attachments"
@@ -29,7 +29,9 @@ class Attachment(NamedTuple):
     title: str
 
 
-def copies(names: list[str], pages: Mapping[str, Listed], setting: Setting) -> Iterator[tuple[str, Attachment]]:
+def documents_to_copy(
+    names: list[str], pages: Mapping[str, PageSummary], setting: Setting
+) -> Iterator[tuple[str, Attachment]]:
     """Yield (name in the ZIP, Attachment) for each document among `names` that belongs to a listed public page.
 
     The sheets of register entries are skipped, because each register's bound volume has them.
@@ -55,4 +57,4 @@ def assessment_notice(setting: Setting) -> bytes | None:
         return None
     context = {"title": assessments.TITLE, "entries": entries}
     fragment = glyphs.substitute(render_to_string("public/_sheet_assessments.html", context))
-    return pdf_cache.once([fragment], lambda: pdf.render([fragment], title=assessments.TITLE))
+    return pdf_cache.get_or_render([fragment], lambda: pdf.render([fragment], title=assessments.TITLE))

@@ -60,7 +60,7 @@ class Item:
     edition: date | None = None
 
 
-class Listed(NamedTuple):
+class PageSummary(NamedTuple):
     """The summary of a public page that an export stores, with a digest of its content to detect changes."""
 
     label: str
@@ -114,7 +114,7 @@ def _opinions(setting: Setting) -> Iterator[Item]:
             title,
             texts,
             opinion.clearance,
-            opinions.day_words(opinion.answered_on, opinion.paper_day),
+            opinions.format_opinion_date(opinion.answered_on, opinion.paper_day),
         )
 
 
@@ -142,7 +142,7 @@ def _guide(setting: Setting) -> Iterator[Item]:
     yield Item(reverse("public_request_guide"), "手続の案内", title, [title], facts, leads=GUIDE_WORDS)
 
 
-def _frame(setting: Setting) -> Iterator[Item]:
+def _shared_parts(setting: Setting) -> Iterator[Item]:
     """Yield the items for content shared by many public pages, such as the contact details and the PDF layouts.
 
     Each public field of the activity register (業務登録) is a separate item, so that hiding a field counts as a
@@ -173,11 +173,11 @@ PUBLICATIONS: list[Source] = [
     _incident_tables,
     _assessments,
 ]
-SOURCES: list[Source] = [_guide, *PUBLICATIONS, _frame]
-_LISTED: ResultCache[dict[str, Listed]] = ResultCache()
+SOURCES: list[Source] = [_guide, *PUBLICATIONS, _shared_parts]
+_LISTED: ResultCache[dict[str, PageSummary]] = ResultCache()
 
 
-def listing(setting: Setting, sources: Iterable[Source] = SOURCES) -> dict[str, Listed]:
+def listing(setting: Setting, sources: Iterable[Source] = SOURCES) -> dict[str, PageSummary]:
     """Return a dict from URL to the summary of each public page. Each source is cached until its tables are written."""
     state = memo_key(setting)
     trail: dict[int, object] = {}
@@ -190,9 +190,9 @@ def memo_key(setting: Setting) -> Hashable:
     return _digest(asdict(setting)), municipality.last_read()
 
 
-def _listed(source: Source, setting: Setting) -> dict[str, Listed]:
+def _listed(source: Source, setting: Setting) -> dict[str, PageSummary]:
     return {
-        item.url: Listed(item.label, item.title, _digest([item.title, item.texts, item.facts]), item.is_urgent)
+        item.url: PageSummary(item.label, item.title, _digest([item.title, item.texts, item.facts]), item.is_urgent)
         for item in source(setting)
     }
 

@@ -14,7 +14,7 @@ from nerima_core.organization.models import Ward
 from nerima_privacy.public import setting
 from nerima_privacy.public.models import SiteExport
 from nerima_privacy.public.site import catalog, deletions
-from nerima_privacy.public.site.catalog import Listed
+from nerima_privacy.public.site.catalog import PageSummary
 from registry.file_register.models import PublicEntry
 
 
@@ -31,7 +31,7 @@ class Change(NamedTuple):
 
     kind: PageChangeKind
     url: str
-    page: Listed
+    page: PageSummary
     loses_words: bool = False
 
     @property
@@ -52,12 +52,12 @@ def uploads() -> QuerySet[SiteExport]:
     return SiteExport.objects.exclude(uploaded_at=None).order_by("-uploaded_at", "-pk")
 
 
-def since(export: SiteExport | None, day: date) -> dict[str, Change]:
+def changes_since(export: SiteExport | None, day: date) -> dict[str, Change]:
     """Return a dict from URL to each public page's change since `export`, urgent changes first.
 
     If `export` is None, every page is new.
     """
-    old = {url: Listed(*page) for url, page in export.pages.items()} if export else {}
+    old = {url: PageSummary(*page) for url, page in export.pages.items()} if export else {}
     known = setting.read(day)
     new = catalog.listing(known)
     changed = {url: page for url, page in new.items() if old.get(url, page).digest != page.digest}
@@ -71,7 +71,7 @@ def since(export: SiteExport | None, day: date) -> dict[str, Change]:
 
 def is_current(export: SiteExport, day: date) -> bool:
     """Return whether the export contains exactly what is public on `day`."""
-    exported = {url: Listed(*page).digest for url, page in export.pages.items()}
+    exported = {url: PageSummary(*page).digest for url, page in export.pages.items()}
     return exported == {url: page.digest for url, page in catalog.listing(setting.read(day)).items()}
 
 
@@ -81,7 +81,7 @@ def pending(day: date) -> dict[str, Change]:
 
     Takes one query as long as the underlying tables have not been written.
     """
-    return _PENDING.get(day, lambda: since(uploads().first(), day))
+    return _PENDING.get(day, lambda: changes_since(uploads().first(), day))
 
 
 def is_pending(url: str) -> bool:

@@ -36,7 +36,7 @@ def pages_with_deletions(export: SiteExport, changed: Set[str], setting: Setting
         with tables_at(export.exported_at, apps.get_models(), subject=export):
             before = {item.url: item for item in source(then) if item.url in changed}
         for item in source(setting):
-            if item.url in before and loses_words(before[item.url], item, was_corrected=item.url in corrected):
+            if item.url in before and has_deleted_text(before[item.url], item, was_corrected=item.url in corrected):
                 found.add(item.url)
     return found
 
@@ -55,7 +55,7 @@ def _corrected_entries(export: SiteExport) -> Iterator[str]:
             yield Ref(kind, key, "").url
 
 
-def loses_words(before: Item, after: Item, *, was_corrected: bool) -> bool:
+def has_deleted_text(before: Item, after: Item, *, was_corrected: bool) -> bool:
     """Return whether text that a public page showed `before` has been deleted in `after`.
 
     Any correction counts unless it only adds text. A new version normally replaces text, so it counts only if a field
@@ -63,11 +63,11 @@ def loses_words(before: Item, after: Item, *, was_corrected: bool) -> bool:
     """
     if before.edition != after.edition and not was_corrected:
         fields = zip(map(_letters, before.texts), map(_letters, after.texts), strict=True)
-        return any(new != old and _is_within(new, old) for old, new in fields)
+        return any(new != old and _is_subsequence(new, old) for old, new in fields)
     old_texts = Counter(_texts_in([before.title, before.texts, before.facts]))
     new_texts = Counter(_texts_in([after.title, after.texts, after.facts]))
     added = new_texts - old_texts
-    return not all(any(_is_within(gone, text) for text in added) for gone in old_texts - new_texts if gone)
+    return not all(any(_is_subsequence(gone, text) for text in added) for gone in old_texts - new_texts if gone)
 
 
 def _texts_in(value: object) -> Iterator[str]:
@@ -84,7 +84,7 @@ def _letters(text: str) -> str:
     return re.sub(r"\W", "", text)
 
 
-def _is_within(shorter: str, longer: str) -> bool:
+def _is_subsequence(shorter: str, longer: str) -> bool:
     """Return whether `shorter` is a subsequence of `longer`."""
     remaining = iter(longer)
     return all(letter in remaining for letter in shorter)

@@ -16,7 +16,7 @@ from nerima_core.common import temp_files
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.printing import batch, glyphs, pdf, pdf_cache
-from nerima_core.printing.render_pool import LIFE, PROCESSES, Order, Press
+from nerima_core.printing.render_pool import DOCUMENTS_PER_CHILD, PROCESSES, RenderJob, RenderPool
 from nerima_privacy.public import papers
 from nerima_privacy.public.entries import Entry
 from nerima_privacy.public.registers import Register
@@ -27,7 +27,7 @@ logger = logging.getLogger("public.site.volumes")
 _PROCESSES = min(PROCESSES, 2)  # each process uses about 150 MB
 
 
-def prints(register: Register, setting: Setting) -> Iterator[tuple[str, IO[bytes]]]:
+def print_sheets_and_volume(register: Register, setting: Setting) -> Iterator[tuple[str, IO[bytes]]]:
     """Yield (URL, PDF file) for each entry that has a public PDF, and last ("", the volume of the whole register)."""
     with temp_files.folder(is_large=True) as folder:
         sheets = []
@@ -44,12 +44,12 @@ def prints(register: Register, setting: Setting) -> Iterator[tuple[str, IO[bytes
 def _sheets(register: Register, setting: Setting) -> Iterator[tuple[Entry, bytes]]:
     listed = register.rows(setting, setting.today)
     title = str(register.label)
-    for keys in batched(list(listed.values_list("pk", flat=True)), _PROCESSES * LIFE):
+    for keys in batched(list(listed.values_list("pk", flat=True)), _PROCESSES * DOCUMENTS_PER_CHILD):
         rows = list(listed.filter(pk__in=keys))
         entries = register.entries(rows, setting)
         # Use a new render pool for each batch. A pool that replaced its own processes would have old and new ones at
         # once.
-        with Press(_PROCESSES) as press:
+        with RenderPool(_PROCESSES) as press:
             if register.kind in papers.PRINTED:
                 orders = [press.order(papers.paper(row, setting).document) for row in rows]
             else:
@@ -58,7 +58,7 @@ def _sheets(register: Register, setting: Setting) -> Iterator[tuple[Entry, bytes
                 yield entry, _result(order, entry)
 
 
-def _result(order: Order, entry: Entry) -> bytes:
+def _result(order: RenderJob, entry: Entry) -> bytes:
     try:
         return order.result()
     except OSError:
@@ -78,8 +78,8 @@ def _volume(title: str, sheets: Sequence[tuple[batch.VolumeEntry, Path]], settin
     from nerima_core.printing.long_volumes import volume
 
     if not sheets:
-        return BytesIO(pdf_cache.once([title], lambda: pdf.render([_plain_sheet(title, None)], title=title)))
+        return BytesIO(pdf_cache.get_or_render([title], lambda: pdf.render([_plain_sheet(title, None)], title=title)))
     number_column = "番号" if any(entry.number for entry, _ in sheets) else ""
     heading = batch.Heading(title, (number_column, "名称"), [f"{len(sheets):,}件　{format_date(setting.today)}作成"])
     texts = [title, *(f"{entry!r} {path.name}" for entry, path in sheets)]
-    return pdf_cache.once_as_file(texts, partial(volume.write, sheets=sheets, heading=heading))
+    return pdf_cache.get_or_render_file(texts, partial(volume.write, sheets=sheets, heading=heading))

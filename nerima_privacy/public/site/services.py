@@ -38,20 +38,20 @@ KEEP_DAYS = 30
 _TRIES = 3
 
 
-class Written(NamedTuple):
+class WrittenZip(NamedTuple):
     """A finished ZIP of the public site, as an open file or as staged content.
 
     `pages` lists its pages, and `printed` is the number of PDFs or PDF parts that were newly printed for it.
     """
 
     file: IO[bytes] | files.StagedContent
-    pages: dict[str, catalog.Listed]
+    pages: dict[str, catalog.PageSummary]
     printed: int
 
 
 def register_export() -> None:
     """Register the site export's background job and its stored-file purpose. Call this at application startup."""
-    jobs.register(KIND, _work, name="公表サイトのZIPの作成", repeatable=True, cancellable=True)
+    jobs.register(KIND, _run_export_job, name="公表サイトのZIPの作成", repeatable=True, cancellable=True)
     types = frozenset({FileType.ZIP})
     purposes.register(
         purposes.Purpose(
@@ -112,7 +112,7 @@ def running_export(user: int | None) -> Job | None:
     return running
 
 
-def _work(job: Job, progress: Progress) -> None:
+def _run_export_job(job: Job, progress: Progress) -> None:
     def report(done: int, total: int) -> None:
         progress.step(done, total)
         jobs.go_on(job)
@@ -125,7 +125,7 @@ def _work(job: Job, progress: Progress) -> None:
             job.result_url = reverse("site_status")
 
 
-def write_zip(file: IO[bytes], report: Callable[[int, int], None] = lambda done, total: None) -> Written:
+def write_zip(file: IO[bytes], report: Callable[[int, int], None] = lambda done, total: None) -> WrittenZip:
     """Write a consistent snapshot of the public pages into `file` as a ZIP.
 
     It starts over if public content changes meanwhile, and raises DomainError after `_TRIES` attempts.
@@ -143,12 +143,12 @@ def write_zip(file: IO[bytes], report: Callable[[int, int], None] = lambda done,
             with ZipFile(file, "w", ZIP_DEFLATED) as target:
                 Archive(target, known, report).write(pages, sorted(former - pages.keys()))
             if catalog.listing(setting.read(timezone.localdate())) == pages:
-                return Written(file, pages, len(prints.printed))
+                return WrittenZip(file, pages, len(prints.printed))
     raise DomainError("作成中に、公表する内容が繰り返し変更されました。しばらくしてから、再度作成してください。")
 
 
 @transaction.atomic
-def store_export(written: Written, *, actor: Actor) -> SiteExport:
+def store_export(written: WrittenZip, *, actor: Actor) -> SiteExport:
     """Store the ZIP as a new SiteExport, and discard the earlier ZIPs so that nobody uploads withdrawn content."""
     rules.require_action(actor, "export_site")
     now = timezone.now()

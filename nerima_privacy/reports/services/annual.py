@@ -13,7 +13,7 @@ from nerima_core.common.municipality import current
 from nerima_core.common.validators import MAX_TEXT
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.services import approvals, issuance
-from nerima_core.dispatches.services.issuance import NO_PARTICULARS, IssueDetails
+from nerima_core.dispatches.services.issuance import NO_ISSUE_DETAILS, IssueDetails
 from nerima_core.files import issued_pdfs
 from nerima_core.history.anchors import Anchor
 from nerima_core.history.errors import DomainError
@@ -82,7 +82,7 @@ def issue_annual_report(
     lock: int,
     on: date,
     actor: Actor,
-    particulars: IssueDetails = NO_PARTICULARS,
+    particulars: IssueDetails = NO_ISSUE_DETAILS,
 ) -> AnnualReport:
     """運用状況の発行: frozen with its figures, its words and the wording of the day, and kept as PDF; `on` is today.
 

@@ -18,7 +18,7 @@ from nerima_privacy.reports.models import CARRIED_FIGURES, CarriedOverYear, Pres
 _PARTS = (("requesters", "requests"), ("published_files", "files"))
 
 
-def carried_over_faults(row: CarriedOverYear, on: date) -> dict[str, list[str]]:
+def carried_over_errors(row: CarriedOverYear, on: date) -> dict[str, list[str]]:
     """Validate a year's carried-over figures, and return the error messages by field.
 
     The key "" has the errors of the whole row. `on` is today.
@@ -79,7 +79,7 @@ def _save(row: CarriedOverYear, values: Mapping[str, Any], on: date, actor: Acto
     for name in (*CARRIED_FIGURES, "source"):
         if name in values:
             setattr(row, name, values[name])
-    if faults := carried_over_faults(row, on):
+    if faults := carried_over_errors(row, on):
         raise ValidationError(faults)
     return row.store_as(actor, action=action)
 

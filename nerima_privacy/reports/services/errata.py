@@ -40,7 +40,7 @@ def publish_errata(
     if any(one.before == one.after for one in typed):
         raise DomainError("誤と正が同じです。正には、訂正後の内容を入力してください。")
     rows: list[Erratum] = []
-    standing = errata.standing(report)
+    standing = errata.in_effect(report)
     for one in [*chosen, *typed]:
         if errata.unpublished([one], [*standing, *rows]):
             row = Erratum(report=report, place=one.label, wrong=one.before, right=one.after, published_on=on)
@@ -62,7 +62,7 @@ def withdraw_errata(year: int, *, rows: Collection[Erratum], reason: str, on: da
     """
     rules.require_action(actor, "withdraw_errata")
     report = _locked(year)
-    found = [row for row in errata.standing(report) if row in rows]
+    found = [row for row in errata.in_effect(report) if row in rows]
     if not found or len(found) != len(set(rows)):
         raise DomainError("掲載中の行から、取り消す行を選択してください。")
     with updating_papers(report, on, actor):

@@ -5,7 +5,7 @@ from contextlib import contextmanager
 from datetime import date
 
 from councils.agenda.matters import AHEAD
-from councils.meetings.notifications import tell_secretariat
+from councils.meetings.notifications import notify_secretariat
 from councils.models import MeetingPaper
 from councils.papers.services import edit_paper
 from nerima_core.files.services import content_of
@@ -34,4 +34,4 @@ def updating_papers(report: AnnualReport, on: date, actor: Actor) -> Iterator[No
             kept = {name: getattr(paper, name) for name in _KEPT}
             edit_paper(paper, content=matter.pdf(on), file_name=matter.file_name, actor=actor, **kept)
             words = f"{paper.label}を差し替えました。配布済みの場合は、再度配布してください。"
-        tell_secretariat(paper.item, f"の正誤表が変更されました。{words}", actor)
+        notify_secretariat(paper.item, f"の正誤表が変更されました。{words}", actor)

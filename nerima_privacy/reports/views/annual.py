@@ -59,14 +59,14 @@ def annual_report(request: HttpRequest) -> HttpResponse:
     declarations = Declarations()
     facts = facts_of(year, declarations=declarations)
     told = report.printed["sheet"] if report.printed else sheets.as_it_stands(report, facts)
-    if list_exports.asked(request) and not year_error:
+    if list_exports.requested_format(request) and not year_error:
         appeals = report.printed["data"]["appeals"] if report.printed else facts.provenance.number("appeals")
-        return list_exports.answer(request, _export(request, told, appeals, year), AnnualReport.objects.all())
+        return list_exports.export_response(request, _export(request, told, appeals, year), AnnualReport.objects.all())
     compared = trends.years_up_to(year, 2)
     links = {code: url for code, url in links_of(facts).items() if may_follow(request.user, url)}
     paper, found = _paper(report, told, links), checks(facts, told)
     may = {name for name in ACTIONS if rules.may(request.user, name) and report.printed is None}
-    differences, published = corrections(report, declarations), errata.standing(report)
+    differences, published = corrections(report, declarations), errata.in_effect(report)
     context = {
         "steps": Preparation(report, facts, told, found, may, today, "fragment" in paper, request).steps(),
         "report": report,
@@ -129,7 +129,7 @@ def print_annual_report(request: HttpRequest, year: int) -> HttpResponse:
 
     def printed(allow_missing: bool) -> bytes:
         content = output.print_one(catalog.get(sheets.CODE), report, timezone.localdate(), allow_missing)
-        return content if request.GET.get("as_issued") == "1" else errata.appended(content, report, allow_missing)
+        return content if request.GET.get("as_issued") == "1" else errata.append_to_pdf(content, report, allow_missing)
 
     return pdf_response(request, printed, name=f"annual-report-{year}", record=report, back=report.get_absolute_url())
 
@@ -138,7 +138,7 @@ def print_annual_report(request: HttpRequest, year: int) -> HttpResponse:
 def export_annual_report(request: HttpRequest, year: int) -> HttpResponse:
     """運用状況の文の書出し: the same report as .docx, with its 正誤表."""
     report = _find(year)
-    fragment = sheets.unpaged(report, timezone.localdate()) + errata.fragment(report, errata.standing(report))
+    fragment = sheets.unpaged(report, timezone.localdate()) + errata.fragment(report, errata.in_effect(report))
     return word_response(fragment, str(report), title=str(report), day=report.issued_on)
 
 
@@ -238,8 +238,8 @@ def annual_report_trends(request: HttpRequest) -> HttpResponse:
     last, choices, year_error = choose_year(request.GET.get("year", ""), timezone.localdate())
     years = trends.years_up_to(last)
     found = trends.lines(years)
-    if list_exports.asked(request) and not year_error:
-        return list_exports.answer(request, _trends_export(found, years), AnnualReport.objects.all())
+    if list_exports.requested_format(request) and not year_error:
+        return list_exports.export_response(request, _trends_export(found, years), AnnualReport.objects.all())
     context = {
         "label": fiscal_year.label(last),
         "choices": choices,

@@ -21,7 +21,7 @@ class PublishErrataView(ReportFormView):
     success_message = "正誤表に掲載しました。"
 
     def form_options(self) -> dict[str, Any]:
-        return {"differences": errata.unpublished(corrections(self.object), errata.standing(self.object))}
+        return {"differences": errata.unpublished(corrections(self.object), errata.in_effect(self.object))}
 
 
 class WithdrawErrataView(ReportFormView):
@@ -34,4 +34,4 @@ class WithdrawErrataView(ReportFormView):
     success_message = "正誤表の掲載を取り消しました。"
 
     def form_options(self) -> dict[str, Any]:
-        return {"standing": errata.standing(self.object)}
+        return {"standing": errata.in_effect(self.object)}

@@ -102,9 +102,9 @@ def commission_answers(request: HttpRequest) -> HttpResponse:
     title, questions = QUESTIONS[asked]
     facts = facts_of(year)
     found = questions(facts, links_of(facts))
-    if list_exports.asked(request) and not year_error:
+    if list_exports.requested_format(request) and not year_error:
         export = list_exports.of(f"{fiscal_year.label(year)}の{title}", ANSWERS, found, facts.last_day)
-        return list_exports.answer(request, export, CommissionMatter.objects.all())
+        return list_exports.export_response(request, export, CommissionMatter.objects.all())
     context = {
         "title": title,
         "label": fiscal_year.label(year),

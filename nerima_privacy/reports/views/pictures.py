@@ -19,9 +19,9 @@ def annual_report_pictures(request: HttpRequest) -> HttpResponse:
     year, years, year_error = choose_year(request.GET.get("year", ""), today)
     found = pictures(year, today)
     last_day = fiscal_year.last_day(year)
-    if list_exports.asked(request) and not year_error:
+    if list_exports.requested_format(request) and not year_error:
         export = list_exports.of("運用状況のグラフ", COLUMNS, rows(found), min(last_day, today))
-        return list_exports.answer(request, export, AnnualReport.objects.all())
+        return list_exports.export_response(request, export, AnnualReport.objects.all())
     context = {
         "label": fiscal_year.label(year),
         "year": year,

@@ -31,7 +31,7 @@ def move_share(share: WorkDepartment, transferring: Transferring) -> None:
         transferring.change(share, department_id=target.pk, name=name)
 
 
-def works_in_the_way(version: ActivityVersion) -> Iterator[Effect]:
+def blocking_works(version: ActivityVersion) -> Iterator[Effect]:
     """Yield an Effect that blocks undoing an activity's first registration while assessed works refer to
     the activity.
     """

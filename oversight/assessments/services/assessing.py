@@ -18,7 +18,7 @@ from oversight.assessments.models import (
     Occasion,
 )
 from oversight.assessments.procedure import least_hearing_days, missing_before, missing_sheets, sheet_name
-from oversight.assessments.services.notifications import handing_on
+from oversight.assessments.services.notifications import notifying_office
 from oversight.assessments.services.rows import locked, locked_assessment, require_past, set_values
 from oversight.assessments.standing import standings
 
@@ -83,7 +83,7 @@ def hear_assessment(row: Assessment, *, values: Mapping[str, Any], lock: int, on
     set_values(row, values)
     policy = AssessmentPolicy.objects.as_of(on).first()
     _require_long_hearing(row, least_hearing_days(policy))
-    with handing_on(row, on, actor):
+    with notifying_office(row, on, actor):
         return row.store_as(actor, action="hear_assessment")
 
 
@@ -94,7 +94,7 @@ def review_assessment(row: Assessment, *, values: Mapping[str, Any], lock: int, 
     _require_steps(row, "reviewed_on", on)
     set_values(row, values)
     require_past(row, {"reviewed_on": row.reviewed_on}, on)
-    with handing_on(row, on, actor):
+    with notifying_office(row, on, actor):
         return row.store_as(actor, action="review_assessment")
 
 
@@ -104,7 +104,7 @@ def take_review(row: Assessment, *, on: date, body: str, said: str, actor: Actor
     is_early = any(day and day > on for day in (row.judged_on, row.heard_until))
     if row.status == AssessmentStatus.RUNNING and not (row.reviewed_on or is_early):
         values = {"reviewed_on": on, "review_body": body[:100], "review_opinions": said, "lock": row.lock + 1}
-        with handing_on(row, on, actor):
+        with notifying_office(row, on, actor):
             row.store_as(actor, action="review_assessment", **values, **printed_names(row.work))
 
 
@@ -134,7 +134,7 @@ def submit_assessment(
     _require_steps(row, "submitted_on", on)
     row.submitted_on, row.heard_opinions = submitted_on, heard_opinions or row.heard_opinions
     require_past(row, {"submitted_on": submitted_on}, on)
-    with handing_on(row, on, actor):
+    with notifying_office(row, on, actor):
         return row.store_as(actor, action="submit_assessment")
 
 

@@ -21,7 +21,7 @@ _STEP = "assessment_step"
 
 
 @contextmanager
-def handing_on(row: Assessment, on: date, actor: Actor) -> Iterator[None]:
+def notifying_office(row: Assessment, on: date, actor: Actor) -> Iterator[None]:
     """Wrap a write to an assessment or its report (評価書), and notify the office if it then has a new step to take."""
     before = _step_of_the_office(row.pk, on)
     yield

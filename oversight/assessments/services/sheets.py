@@ -11,7 +11,7 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import Actor
 from oversight.assessments.keeping import SHEET
 from oversight.assessments.models import Assessment, AssessmentSheet, AssessmentStatus
-from oversight.assessments.services.notifications import handing_on
+from oversight.assessments.services.notifications import notifying_office
 from oversight.assessments.services.rows import locked, remove_part, require_past
 
 
@@ -30,7 +30,7 @@ def attach_assessment_sheet(
     stored = store(file.name, file.content, actor=actor, purpose=SHEET)
     row = AssessmentSheet(assessment=assessment, level=level, dated_on=dated_on, note=note, file=stored)
     require_past(row, {"dated_on": dated_on}, on)
-    with handing_on(assessment, on, actor):
+    with notifying_office(assessment, on, actor):
         return row.store_as(actor, action="attach_assessment_sheet")
 
 

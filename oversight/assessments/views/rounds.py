@@ -8,7 +8,7 @@ from django.utils.functional import cached_property
 
 from nerima_core.common.municipality import localize
 from nerima_core.common.wareki import format_date
-from nerima_core.files.gate.queries import flagged
+from nerima_core.files.gate.queries import flagged_files
 from nerima_core.files.gate.services import inspect_file
 from nerima_core.files.kinds import FileType
 from nerima_core.history.errors import DomainError
@@ -128,7 +128,7 @@ class PublicationView(AssessmentFormView):
 
     def page_context(self, form: Any) -> dict[str, Any]:
         workbooks = [stored for stored in self.files if stored.type == FileType.XLSX]
-        return {"flagged_files": flagged(self.files), "workbooks": workbooks}
+        return {"flagged_files": flagged_files(self.files), "workbooks": workbooks}
 
 
 class PublishAssessmentView(PublicationView):

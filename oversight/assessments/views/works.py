@@ -11,7 +11,7 @@ from django.views.decorators.http import require_GET
 from incidents.models import Incident
 from nerima_core.common.assessment_rules import BANDS, MANY_HANDLERS
 from nerima_core.common.views import requested_date
-from nerima_core.files.gate.queries import flagged
+from nerima_core.files.gate.queries import flagged_files
 from nerima_core.organization import rules
 from nerima_core.organization.models import Role
 from nerima_core.organization.permissions.assessments import ASSESSMENTS
@@ -57,7 +57,7 @@ def view_assessedwork(request: HttpRequest, pk: int) -> HttpResponse:
         "figures": work.figures.standing(),
         "looks": work.looks.standing(),
         "rounds": rounds,
-        "flagged_files": flagged(file for row, sheets in rounds for file in current_files(row, sheets)),
+        "flagged_files": flagged_files(file for row, sheets in rounds for file in current_files(row, sheets)),
         **_accidents(request, standing),
     }
     return render(request, "assessments/assessed_work.html", context)

@@ -11,7 +11,7 @@ from django.utils.text import Truncator
 
 from nerima_core.common.fields import PartialDateField
 from nerima_core.common.text import name_key
-from nerima_core.history.changes import bookkeeping_of
+from nerima_core.history.changes import bookkeeping_fields
 from oversight.audits.models import IndexedChange
 from oversight.audits.sheet_history.inline_diff import DiffSegment, changed_words
 from oversight.audits.trail import registers
@@ -99,7 +99,7 @@ def _is_whole(field: models.Field | None) -> bool:
 
 
 def _is_bookkeeping(field: models.Field | None) -> bool:
-    return field is not None and field.name in bookkeeping_of(field.model)
+    return field is not None and field.name in bookkeeping_fields(field.model)
 
 
 @cache

@@ -33,7 +33,7 @@ _STRUCK_OUT = ("取消し", "はい")
 Formers = Mapping[int, Mapping[str, str]]  # former texts by label, keyed by the sequence of a version's first row
 
 
-def _only_shifts(row: IndexedChange) -> bool:
+def _changes_only_position(row: IndexedChange) -> bool:
     """Return whether the row changed only a line's position, which happens when another line is inserted."""
     fields = indexed_fields(row.register)
     names = {fields[label].name if label in fields else "" for label, _, _ in row.changes}
@@ -58,7 +58,9 @@ class _Record:
 
         A plain save is used only if there is no other step, because a step often saves its form first.
         """
-        own = [row for row in self.rows if not (actions.is_accessory(row.action) or _only_shifts(row))] or self.rows
+        own = [
+            row for row in self.rows if not (actions.is_incidental(row.action) or _changes_only_position(row))
+        ] or self.rows
         return next((row for row in own if not actions.only_saves(row.action)), own[0])
 
     @cached_property
@@ -66,7 +68,7 @@ class _Record:
         return net_changes(self.rows, self.former)
 
     @property
-    def has_moved(self) -> bool:
+    def has_status_change(self) -> bool:
         return not self.first.is_creation and any(change.label == STATE and change.before for change in self.changes)
 
     @property
@@ -80,12 +82,12 @@ class _Record:
     def weight(self) -> tuple[bool, ...]:
         """Return the record's sort key. The record with the greatest key is the operation's main record."""
         return (
-            not actions.is_accessory(self.main.action),
+            not actions.is_incidental(self.main.action),
             *(self.first.register == register for register in SUMMARIES),
-            not _only_shifts(self.main),
-            self.has_moved and self.first.register == _PROPOSAL,
+            not _changes_only_position(self.main),
+            self.has_status_change and self.first.register == _PROPOSAL,
             self.is_found,
-            self.has_moved,
+            self.has_status_change,
             self.first.register in _VERSIONS,
             bool(self.changes) and not self.first.is_creation,
             bool(self.changes),
@@ -116,11 +118,11 @@ class Operation:
         )
         self._records = sorted(records, key=_Record.weight, reverse=True)
         self.lead = self._records[0].main
-        self._whole = self._whole_of(self._records[0])
+        self._whole = self._owning_record(self._records[0])
         self.title = self._whole.name
         self._sought: Sequence[str] = ()
 
-    def _whole_of(self, part: _Record) -> _Record:
+    def _owning_record(self, part: _Record) -> _Record:
         """Return the record that owns `part`, or `part` itself if the operation has no single owner for it.
 
         A list line such as 「2名分」 means little alone, so the owner gives the operation its title.
@@ -185,7 +187,7 @@ class Operation:
         This omits the previous version, which an acceptance merely ends.
         """
         sheets = [record for record in self._records if record.first.register in _SHEETS]
-        return [record for record in sheets if record.has_moved] or sheets
+        return [record for record in sheets if record.has_status_change] or sheets
 
     @cached_property
     def _changes(self) -> list[FieldChange]:
@@ -228,9 +230,9 @@ class Operation:
 
         The name is "another version" (別の版) for the previous version, which an acceptance also ends.
         """
-        if record.has_moved:
+        if record.has_status_change:
             return ""
-        taken = [(other.first.register, other.first.subject) for other in self._records if other.has_moved]
+        taken = [(other.first.register, other.first.subject) for other in self._records if other.has_status_change]
         if (record.first.register, record.first.subject) in taken:
             return "別の版"
         return record.name
@@ -246,10 +248,12 @@ class Operation:
     @property
     def reason(self) -> str:
         rows = (row for record in self._records for row in record.rows)
-        return next(filter(None, (actions.typed_reason(row.action, row.action_label, row.reason) for row in rows)), "")
+        return next(
+            filter(None, (actions.entered_reason(row.action, row.action_label, row.reason) for row in rows)), ""
+        )
 
 
-def with_titles(operations: list[Operation]) -> list[Operation]:
+def with_contract_titles(operations: list[Operation]) -> list[Operation]:
     """Replace the title of each operation on an outsourcing contract with the contract's subject, and return the list.
 
     The index names a contract after its activity, which may have several contracts.
@@ -262,7 +266,7 @@ def with_titles(operations: list[Operation]) -> list[Operation]:
     return operations
 
 
-def formers_of(rows: Iterable[IndexedChange]) -> Formers:
+def former_texts_by_sequence(rows: Iterable[IndexedChange]) -> Formers:
     """Return the replaced version's texts for each row that creates a version from another, keyed by the row's
     sequence.
 

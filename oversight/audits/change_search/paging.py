@@ -14,7 +14,12 @@ from nerima_core.common.paging import ListPage
 from nerima_core.common.text import parse_pk
 from nerima_core.common.views import query_string_with
 from nerima_core.history import encrypted_texts
-from oversight.audits.change_search.operations import SUMMARIES, Operation, formers_of, with_titles
+from oversight.audits.change_search.operations import (
+    SUMMARIES,
+    Operation,
+    former_texts_by_sequence,
+    with_contract_titles,
+)
 from oversight.audits.models import IndexedChange
 from oversight.audits.models.changes import BY_PERSON
 from oversight.audits.trail import grouping
@@ -92,13 +97,13 @@ def _operations(
     firsts: dict[int, list[IndexedChange]] = defaultdict(list)
     for row in loaded:
         (members if vars(row)["is_found"] else firsts)[vars(row)["group"]].append(row)
-    formers = formers_of(loaded)
+    formers = former_texts_by_sequence(loaded)
     operations = [
-        Operation(members[key], size, _rest(firsts[key], members[key]), formers)
+        Operation(members[key], size, _unmatched_rows(firsts[key], members[key]), formers)
         for key, size, _ in groups
         if members[key]  # the index may be rebuilt between the two queries
     ]
-    return with_titles(operations)
+    return with_contract_titles(operations)
 
 
 def _other_rows(groups: Sequence[_Group], *, may_be_parts: bool) -> QuerySet[IndexedChange]:
@@ -113,7 +118,7 @@ def _other_rows(groups: Sequence[_Group], *, may_be_parts: bool) -> QuerySet[Ind
     return rows.annotate(group=F("operation"), is_found=Value(False)).defer(*_UNSHOWN).order_by()
 
 
-def _rest(first_rows: Sequence[IndexedChange], found: Sequence[IndexedChange]) -> list[IndexedChange]:
+def _unmatched_rows(first_rows: Sequence[IndexedChange], found: Sequence[IndexedChange]) -> list[IndexedChange]:
     """Return the rows of `first_rows` that the search did not find.
 
     For a large operation, such as an import, return only its summary rows, because the others concern other records.

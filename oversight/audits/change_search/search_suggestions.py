@@ -12,7 +12,7 @@ from django.http import QueryDict
 from nerima_core.common.text import name_key
 from nerima_core.common.views import query_string_with
 from oversight.audits.trail.action_labels import action_labels
-from oversight.audits.trail.field_labels import is_in_a_label
+from oversight.audits.trail.field_labels import matches_field_label
 
 
 class OtherSearch(NamedTuple):
@@ -30,7 +30,7 @@ def other_searches(query: QueryDict, keyword: str, accounts: Iterable[tuple[str,
     offers = {
         "who": ("操作者", any(key == name_key(username) or key in name_key(name) for username, name in accounts)),
         "action": ("操作", any(key in name_key(label) for label in action_labels())),
-        "field": ("変更項目", is_in_a_label(keyword)),
+        "field": ("変更項目", matches_field_label(keyword)),
     }
     return [
         OtherSearch(f"{label}が「{keyword}」の変更", url(**{name: keyword}))

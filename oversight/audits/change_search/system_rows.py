@@ -48,10 +48,12 @@ def system_rows(query: QueryDict, rows: QuerySet[IndexedChange]) -> SystemRows |
     days = []
     for day, of_day in list(by_day.items())[:_DAYS]:
         is_cut = labels.total() > COUNTED and day == min(by_day)
-        words = f"{_usual(of_day)} {min(of_day.total(), COUNTED):,}件{'以上' if is_cut else ''}"
+        words = f"{_most_common_label(of_day)} {min(of_day.total(), COUNTED):,}件{'以上' if is_cut else ''}"
         days.append(SystemDay(day, words, query_string_with(query, **asked, since=day, until=day)))
-    return SystemRows(count_in_words(labels.total()), _usual(labels), days, query_string_with(query, **asked))
+    return SystemRows(
+        count_in_words(labels.total()), _most_common_label(labels), days, query_string_with(query, **asked)
+    )
 
 
-def _usual(labels: Counter[str]) -> str:
+def _most_common_label(labels: Counter[str]) -> str:
     return labels.most_common(1)[0][0] + ("など" if len(labels) > 1 else "")

@@ -13,8 +13,8 @@ from nerima_core.common.values.dates import DateDirection
 from nerima_core.web.forms import date_field
 from oversight.audits.models import IndexedChange
 from oversight.audits.trail import actors, registers
-from oversight.audits.trail.action_labels import action_labels, is_in_an_action
-from oversight.audits.trail.field_labels import field_labels, is_in_a_label
+from oversight.audits.trail.action_labels import action_labels, matches_action_label
+from oversight.audits.trail.field_labels import field_labels, matches_field_label
 
 
 class PeriodForm(ProjectForm):
@@ -82,14 +82,18 @@ class ChangeSearchForm(PeriodForm):
 
     def clean_action(self) -> str:
         words = self.cleaned_data["action"]
-        if words and not is_in_an_action(words):
+        if words and not matches_action_label(words):
             raise ValidationError(f"「{words}」という操作はありません。候補から1つ選択してください。")
         return words
 
     def clean_field(self) -> str:
         """The index also has the labels of earlier releases."""
         words = self.cleaned_data["field"]
-        if words and not is_in_a_label(words) and not IndexedChange.objects.filter(fields__contains=words).exists():
+        if (
+            words
+            and not matches_field_label(words)
+            and not IndexedChange.objects.filter(fields__contains=words).exists()
+        ):
             raise ValidationError(f"「{words}」という項目はありません。候補から1つ選択してください。")
         return words
 

@@ -31,7 +31,7 @@ def register(label: str, source: Source) -> None:
     _SOURCES[label] = source
 
 
-def concerns(day: date, lineage: Lineage) -> dict[int, dict[str, int]]:
+def risk_factor_counts(day: date, lineage: Lineage) -> dict[int, dict[str, int]]:
     """Return a dict from department id to its risk factor counts by label, as of `day`.
 
     Departments without any are omitted, and one that has ended is counted under its successors.

@@ -9,7 +9,7 @@ from nerima_core.organization.lineage import Lineage
 from nerima_core.organization.models import Department, DepartmentKind
 from nerima_core.web.linked_counts import DONE, NOT_APPLICABLE, OPEN, OVERDUE, overdue_before
 from oversight.audits.models import Audit, AuditRotation, AuditStatus, AuditTurn
-from oversight.audits.rotation.risk_factors import concerns
+from oversight.audits.rotation.risk_factors import risk_factor_counts
 
 
 @dataclass(frozen=True)
@@ -57,7 +57,7 @@ class Schedule:
 
     def lines(self, *, with_concerns: bool = False) -> list[RotationLine]:
         """Return a status line for every section (課), in organizational order."""
-        found = concerns(self.day, self.lineage) if with_concerns else {}
+        found = risk_factor_counts(self.day, self.lineage) if with_concerns else {}
         sections = (one for one in self.lineage.departments.values() if one.kind == DepartmentKind.SECTION)
         return [self._line(one, found.get(one.pk, {})) for one in sections]
 
@@ -70,7 +70,7 @@ class Schedule:
         last = max(settled, key=lambda one: (one.held_on, one.pk), default=None)
         planned = next((one for one in audits if one.fiscal_year == self.year and one not in settled), None)
         turns = self._turns_of(line)
-        waiting = min((year for pk, year in turns.items() if not self._is_served(pk, settled)), default=None)
+        waiting = min((year for pk, year in turns.items() if not self._was_audited(pk, settled)), default=None)
         # An audit that was planned outside the rotation is also due in its year.
         owed = min(filter(None, (waiting, self.year if planned else None)), default=None)
         if owed is not None and owed <= self.year:
@@ -88,7 +88,7 @@ class Schedule:
         replaced = {earlier for pk in given for earlier in self.lineage.with_predecessors(pk) - {pk}}
         return {pk: year for pk in given if pk not in replaced and (year := self._turns[pk])}
 
-    def _is_served(self, department: int, settled: list[Audit]) -> bool:
+    def _was_audited(self, department: int, settled: list[Audit]) -> bool:
         """Return whether the department or a successor has had one of the `settled` audits since the
         plan's first year.
         """

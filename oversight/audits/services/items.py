@@ -34,7 +34,7 @@ def replace_sample_items(*, actor: Actor, on: date) -> list[AuditItem]:
 
 
 @transaction.atomic
-def name_registers(*, actor: Actor) -> None:
+def fill_item_registers(*, actor: Actor) -> None:
     """Fill in the blank `register` of each standard audit item that nobody has edited, from this release's defaults."""
     registers = {item["text"]: item["register"] for item in standard_items() if item["register"]}
     for item in AuditItem.objects.filter(register="", text__in=registers).select_for_update():

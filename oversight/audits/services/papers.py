@@ -10,12 +10,12 @@ from incidents.statements.changes import day_at_issue
 from incidents.statements.checks import Unfilled, WrongPaperDay
 from incidents.statements.services import inherit_facts
 from incidents.statements.staff_names import require_no_staff_names
-from incidents.statements.text_merge import merged
+from incidents.statements.text_merge import merge_text
 from nerima_core.common import fiscal_year as years
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services import approvals, issuance
-from nerima_core.dispatches.services.issuance import NO_PARTICULARS, IssueDetails
+from nerima_core.dispatches.services.issuance import NO_ISSUE_DETAILS, IssueDetails
 from nerima_core.files import services as files
 from nerima_core.history.anchors import Anchor
 from nerima_core.history.errors import DomainError
@@ -48,7 +48,7 @@ def draft_audit_paper(*, fiscal_year: int, paper_day: date, actor: Actor) -> Aud
     for fact in facts_of(paper):
         setattr(paper, fact.name, fact.value)
     paper.store_as(actor, action="draft_audit_paper")
-    approvals.note_facts(paper.PAPER_KIND, paper, actor=actor, action="draft_audit_paper")
+    approvals.store_fact_snapshot(paper.PAPER_KIND, paper, actor=actor, action="draft_audit_paper")
     return paper
 
 
@@ -75,7 +75,7 @@ def take_facts(paper: AuditPaper, made_from: Snapshot, actor: Actor) -> None:
     row.check_lock(row.lock)  # whoever has it open sees that it changed
     row.issuer = present_issuer(row)
     for fact in facts_of(row) if made_from else ():
-        setattr(row, fact.name, merged(made_from[fact.name][1], getattr(row, fact.name), fact.value))
+        setattr(row, fact.name, merge_text(made_from[fact.name][1], getattr(row, fact.name), fact.value))
     row.store_as(actor, action="edit_audit_paper")
 
 
@@ -109,7 +109,7 @@ def issue_audit_paper(
     on: date,
     actor: Actor,
     allow_missing: bool = False,
-    particulars: IssueDetails = NO_PARTICULARS,
+    particulars: IssueDetails = NO_ISSUE_DETAILS,
 ) -> AuditPaper:
     """監査の資料の発出: the sheet as it stands is kept as PDF and never changes again; `on` is today.
 

@@ -26,7 +26,7 @@ def adopt_links(key: str, *, reason: str, at: datetime) -> int:
 
     Notifies the auditors and the privacy office. Raises WrongKeys, ReasonRequired, DomainError.
     """
-    keys.require_fitting()
+    keys.require_matching_keys()
     if not reason.strip():
         raise ReasonRequired(LABEL)
     if key not in {signer.key for signer in keys.foreign_signers()}:

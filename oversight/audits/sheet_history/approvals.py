@@ -22,7 +22,7 @@ class Approval:
 
 
 @dataclass(frozen=True)
-class Request:
+class ApprovedRequest:
     """A renewal (年度更新) or plan change (予定の変更) that is approved as a whole.
 
     It then writes versions under one of `actions`.
@@ -45,7 +45,7 @@ def approval_in(write: Write) -> Approval | None:
     return Approval(str(write.person), write.when) if is_approval else None
 
 
-def renewal_requests(writes: Sequence[Write]) -> Iterator[Request]:
+def renewal_requests(writes: Sequence[Write]) -> Iterator[ApprovedRequest]:
     """Yield the approved renewals (年度更新) in the history rows of a contract's renewal lines and their batches."""
     authors: dict[int, Write] = {}
     for write in writes:
@@ -53,10 +53,10 @@ def renewal_requests(writes: Sequence[Write]) -> Iterator[Request]:
         if batch and write.action == "renew_contracts":
             authors[batch] = write
         elif not batch and write.action in RENEWALS:
-            yield Request(write, RENEWALS, approval_in(write), authors.get(write.row.pk))
+            yield ApprovedRequest(write, RENEWALS, approval_in(write), authors.get(write.row.pk))
 
 
-def plan_requests(writes: Sequence[Write]) -> Iterator[Request]:
+def plan_requests(writes: Sequence[Write]) -> Iterator[ApprovedRequest]:
     """Yield the accepted plan changes (予定の変更) in the history rows of an entry's plan changes."""
     authors: dict[int, Write] = {}
     approvals: dict[int, Approval] = {}
@@ -65,10 +65,10 @@ def plan_requests(writes: Sequence[Write]) -> Iterator[Request]:
         if approval := approval_in(write):
             approvals[write.row.pk] = approval
         if write.action == "accept_plan_change":
-            yield Request(write, PLAN_ACCEPTANCES, approvals.get(write.row.pk), author)
+            yield ApprovedRequest(write, PLAN_ACCEPTANCES, approvals.get(write.row.pk), author)
 
 
-def request_behind(write: Write, requests: Sequence[Request]) -> Request | None:
+def request_behind(write: Write, requests: Sequence[ApprovedRequest]) -> ApprovedRequest | None:
     found = [
         request
         for request in requests

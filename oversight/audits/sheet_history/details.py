@@ -4,14 +4,14 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 
 from nerima_core.files.models import Scan
-from nerima_core.history.changes import UNREAD_FIELDS, Change, Names
+from nerima_core.history.changes import UNLISTED_FIELDS, Change, ValueFormatter
 from oversight.audits.sheet_history.writes import Write
 from registry.activities.models import CollectingForm
 from registry.file_register.models import FileActivity
 from registry.records.models.about import COLUMNS
 
 # These columns only link the entry's rows to each other.
-LINKS = {
+LINKING_COLUMNS = {
     "replaces", "supersedes", "filed_with", "proposal", "version", "file", "linkage", "use", "outsourcing", "provision",
     *COLUMNS,
 }  # fmt: skip
@@ -23,7 +23,7 @@ _REPEATED = {
 
 
 def details_of(
-    writes: Sequence[Write], names: Names, traced: Collection[str], version_names: dict[int, str]
+    writes: Sequence[Write], names: ValueFormatter, traced: Collection[str], version_names: dict[int, str]
 ) -> list[Change]:
     """Return the net change (first and last value) of each untraced column that the writes changed.
 
@@ -45,8 +45,8 @@ def details_of(
     return [change for change in net.values() if change.before != change.after]
 
 
-def _changes(write: Write, names: Names, without: Collection[str]) -> Iterator[Change]:
-    skipped = {*UNREAD_FIELDS, *LINKS, *_REPEATED, *without}
+def _changes(write: Write, names: ValueFormatter, without: Collection[str]) -> Iterator[Change]:
+    skipped = {*UNLISTED_FIELDS, *LINKING_COLUMNS, *_REPEATED, *without}
     for field in write.row._meta.concrete_fields:
         if field.name in skipped:
             continue

@@ -4,7 +4,7 @@ from dataclasses import dataclass, field
 from datetime import date, datetime
 
 from nerima_core.common.wareki import format_date
-from nerima_core.history.record_history import Chapter
+from nerima_core.history.record_history import VersionSummary
 from nerima_core.web.sheet_cells import Cell
 from oversight.audits.sheet_history.approvals import Approval
 from oversight.audits.sheet_history.inline_diff import DiffSegment, changed_words
@@ -56,7 +56,7 @@ class FieldChange:
 class LaterVersion:
     """An accepted version that takes effect after the one shown."""
 
-    chapter: Chapter
+    chapter: VersionSummary
     first_day: date
     is_planned: bool
 

@@ -12,7 +12,7 @@ from django.db import models
 from nerima_core.common.row_fields import RowsField, date_in
 from nerima_core.common.text import strip_invisible
 from nerima_core.common.wareki import PartialDate, format_date
-from nerima_core.history.changes import Names
+from nerima_core.history.changes import ValueFormatter
 
 _CONTAINS = {True: "含む", False: "含まない"}
 _YES_NO = {
@@ -31,7 +31,7 @@ class Snapshot:
 
     version: models.Model
     rows: list[models.Model]
-    names: Names
+    names: ValueFormatter
 
     def rows_of[Row: models.Model](self, model: type[Row]) -> list[Row]:
         return [row for row in self.rows if isinstance(row, model)]
@@ -48,7 +48,7 @@ class TracedField:
     holds_first_day: Callable[[models.Model], bool] | None = None
 
 
-def column(
+def traced_column(
     model: type[models.Model], name: str, cell: str, label: str = "", *, starts_blank: bool = False
 ) -> TracedField:
     """Return a TracedField that reads the model field `name` and is printed in `cell`."""
@@ -56,7 +56,7 @@ def column(
     return TracedField(name, label or str(stored.verbose_name), cell, partial(_column_text, stored), starts_blank)
 
 
-def plain(text: str) -> str:
+def normalized_text(text: str) -> str:
     """Remove invisible characters and outer whitespace, and normalize line breaks, which browsers change
     on their own.
     """
@@ -74,7 +74,7 @@ def _column_text(field: models.Field, snapshot: Snapshot) -> str:
         return _YES_NO[field.name].get(value, "")
     if codes := getattr(field.model, "CODE_LISTS", {}).get(field.name):
         value = [code for code in codes if code in value] + sorted(set(value) - set(codes))
-    return plain(snapshot.names.shown(field, value))
+    return normalized_text(snapshot.names.shown(field, value))
 
 
 def day_text(day: PartialDate) -> str:

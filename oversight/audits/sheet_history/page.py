@@ -8,12 +8,12 @@ from datetime import date
 from functools import cached_property
 
 from nerima_core.history.changes import Change
-from nerima_core.history.record_history import Chapter, RecordHistory
+from nerima_core.history.record_history import RecordHistory, VersionSummary
 from nerima_core.history.versions import VersionModel
 from nerima_core.printing.errors import NoLayout
 from nerima_core.web.sheet_cells import Cell
 from oversight.audits.sheet_history.approvals import request_behind
-from oversight.audits.sheet_history.details import LINKS, details_of
+from oversight.audits.sheet_history.details import LINKING_COLUMNS, details_of
 from oversight.audits.sheet_history.display import (
     ChangeLine,
     Credit,
@@ -29,8 +29,8 @@ from oversight.audits.sheet_history.fields import TracedField
 from oversight.audits.sheet_history.reasons import Reasons
 from oversight.audits.sheet_history.registers.base import PageLink, RegisterEntry
 from oversight.audits.sheet_history.replay import Replay, version_key
-from oversight.audits.sheet_history.restricted_filings import without_closed_filings
-from oversight.audits.sheet_history.scheduled_changes import read_orders
+from oversight.audits.sheet_history.restricted_filings import without_restricted_filings
+from oversight.audits.sheet_history.scheduled_changes import read_scheduling_writes
 from oversight.audits.sheet_history.steps import Edit, HistoryStep, short_label
 from oversight.audits.sheet_history.writes import Write, read_names, read_writes
 from registry.filing.timeline import timeline_of
@@ -53,7 +53,7 @@ class SheetHistory[Version: VersionModel]:
         self.entry = entry
         self.shown = shown
         self.writes = read_writes(*entry.histories())
-        chapters = RecordHistory(entry.versions).chapters_in(
+        chapters = RecordHistory(entry.versions).summaries_from(
             [write.version_row for write in self.writes if write.version_row]
         )
         self.chapters = {chapter.version.pk: chapter for chapter in chapters}
@@ -63,11 +63,11 @@ class SheetHistory[Version: VersionModel]:
             self.sheet = None
         self._cells = {cell.key: cell for cell in self.sheet.cells} if self.sheet else {}
         self._fields = entry.fields(shown)
-        self._names = read_names(self.writes, without={*LINKS, timeline_of(shown).identity})
+        self._names = read_names(self.writes, without={*LINKING_COLUMNS, timeline_of(shown).identity})
         self._requests = entry.requests({write.action for write in self.writes})
         readable = {version.pk for version in entry.versions if entry.may_read_filing(version)}
-        writes = without_closed_filings(self.writes, readable)
-        self._orders = read_orders(writes, shown)
+        writes = without_restricted_filings(self.writes, readable)
+        self._orders = read_scheduling_writes(writes, shown)
         replay = Replay(writes, self._fields, self._names, self._requests)
         self._state = replay.versions.get(shown.pk)  # None if the row was inserted without the application
         self._versions = replay.versions
@@ -241,7 +241,7 @@ class SheetHistory[Version: VersionModel]:
             return replace(line, remark=_HIDDEN)
         return replace(line, credit=self._credit_of(edits[-1]))
 
-    def _chapter(self, pk: int) -> Chapter:
+    def _chapter(self, pk: int) -> VersionSummary:
         """Return the version's Chapter, which gives its number and status.
 
         A filing that was replaced by a merged copy takes that copy's Chapter.
@@ -320,16 +320,16 @@ class SheetHistory[Version: VersionModel]:
             return ""
         if not any(chapter.period for chapter in chapters):
             return chapters[0].fate or chapters[0].state
-        if self._follows_shown(step) and all(self._precedes_shown(chapter) for chapter in chapters):
+        if self._happened_after_shown(step) and all(self._precedes_shown(chapter) for chapter in chapters):
             return "対象：" + "、".join(dict.fromkeys(chapter.short_name for chapter in chapters))
         return ""
 
-    def _follows_shown(self, step: HistoryStep) -> bool:
+    def _happened_after_shown(self, step: HistoryStep) -> bool:
         """Return whether the step is not a draft edit and happened after the shown version was created.
 
         In the list, such a step would appear to concern the shown version.
         """
         return self._state is not None and step.phase is None and step.first.when > self._state.created.when
 
-    def _precedes_shown(self, chapter: Chapter) -> bool:
+    def _precedes_shown(self, chapter: VersionSummary) -> bool:
         return (chapter.version.valid_from or date.max) < (self.shown.valid_from or date.min)

@@ -26,7 +26,7 @@ class Reasons:
         if step.phase is None:
             return step.reason
         if step.returned:  # Neither the return's reason nor the filing's reason explains this particular edit.
-            return self._asked_for(edit, step.returned)
+            return self._quoted_comments(edit, step.returned)
         return self._replay.versions[edit.version].reason or self._of_filings[edit.version]
 
     def label_of(self, edit: Edit) -> str:
@@ -42,7 +42,7 @@ class Reasons:
             if comment.place == key or any(self._is_about(comment, field) for field in fields):
                 yield from ((comment, answer) for answer in comment.answers if "reply" in answer.changed_columns)
 
-    def _asked_for(self, edit: Edit, returned: Write) -> str:
+    def _quoted_comments(self, edit: Edit, returned: Write) -> str:
         comments = [comment for comment in self._comments if self._return_of(comment) is returned]
         quotes = [_quoted(comment) for comment in comments if self._is_about(comment, edit.field)]
         quotes += [f"同じ案件の別の記録票への、{_quoted(comment)}" for comment in self._answered_elsewhere(edit)]
@@ -54,7 +54,9 @@ class Reasons:
         """
         saves = [save for save in edit.saves if save.request_id]
         for comment in self._comments:
-            if comment.version is None and any(save.goes_with(mark) for save in saves for mark in comment.answers):
+            if comment.version is None and any(
+                save.is_in_same_request(mark) for save in saves for mark in comment.answers
+            ):
                 yield comment
 
     def _return_of(self, comment: Comment) -> Write | None:

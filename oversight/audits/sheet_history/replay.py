@@ -11,9 +11,9 @@ from datetime import date
 from django.db.models import Model
 from django.utils import timezone
 
-from nerima_core.history.changes import Names
+from nerima_core.history.changes import ValueFormatter
 from oversight.audits.sheet_history.action_kinds import ActionKind
-from oversight.audits.sheet_history.approvals import Request, approval_in, request_behind
+from oversight.audits.sheet_history.approvals import ApprovedRequest, approval_in, request_behind
 from oversight.audits.sheet_history.fields import Snapshot, TracedField
 from oversight.audits.sheet_history.steps import Edit, HistoryStep, Phase
 from oversight.audits.sheet_history.writes import Write, operations
@@ -74,7 +74,11 @@ class Replay:
     """
 
     def __init__(
-        self, writes: Sequence[Write], fields: Sequence[TracedField], names: Names, requests: Sequence[Request]
+        self,
+        writes: Sequence[Write],
+        fields: Sequence[TracedField],
+        names: ValueFormatter,
+        requests: Sequence[ApprovedRequest],
     ) -> None:
         self.steps: list[HistoryStep] = []
         self.versions: dict[int, VersionState] = {}
@@ -98,7 +102,7 @@ class Replay:
         for write in operation:
             self._rows[write.row] = write.row
             if write.is_of_version:
-                self._follow_procedure(write)
+                self._track_status(write)
         written = self._versions_in(operation)
         rebased = [version.pk for version in written if self._rebase(version)]
         step = self._step_for(operation, written)
@@ -110,7 +114,7 @@ class Replay:
             for edit in step.edits:
                 edit.approval = request.approval
 
-    def _follow_procedure(self, write: Write) -> None:
+    def _track_status(self, write: Write) -> None:
         version = self.versions.setdefault(write.row.pk, VersionState(write, write, reason=write.reason))
         version.last = write
         if version.is_draft and write.kind is ActionKind.DRAFTING and write.reason:
@@ -180,7 +184,7 @@ class Replay:
             text = texts[traced.name]
             if text == version.texts.get(traced.name, ""):
                 continue
-            taken = self._taken_edits(version, traced.name, text, step.first.kind, is_rebased=is_rebased)
+            taken = self._inherited_edits(version, traced.name, text, step.first.kind, is_rebased=is_rebased)
             if not (is_rebased and not is_new and taken is not None):
                 is_original = step.phase is Phase.CREATION or (is_new and version.base is None)
                 self._note(version, traced, text, step, is_original=is_original)
@@ -195,7 +199,7 @@ class Replay:
                 version.texts[traced.name] = base.texts.get(traced.name, "")
                 version.edits[traced.name] = base.edits.get(traced.name, [])
 
-    def _taken_edits(
+    def _inherited_edits(
         self, version: VersionState, name: str, text: str, kind: ActionKind, *, is_rebased: bool
     ) -> list[Edit] | None:
         """Return the earlier edits that produced `text` if this step only restores or copies it.
@@ -265,6 +269,6 @@ def _is_further_save(last: HistoryStep, step: HistoryStep) -> bool:
     if last.phase is None or last.first.person != step.first.person:
         return False
     if step.version is None:
-        return bool(step.first.request_id) and step.first.goes_with(last.writes[-1])
+        return bool(step.first.request_id) and step.first.is_in_same_request(last.writes[-1])
     is_same_day = timezone.localdate(last.first.when) == timezone.localdate(step.first.when)
     return is_same_day and step.phase is last.phase and step.version == last.version

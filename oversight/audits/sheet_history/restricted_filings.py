@@ -10,7 +10,7 @@ from oversight.audits.sheet_history.replay import version_key
 from oversight.audits.sheet_history.writes import Write
 
 
-def without_closed_filings(writes: Iterable[Write], readable: Collection[int]) -> list[Write]:
+def without_restricted_filings(writes: Iterable[Write], readable: Collection[int]) -> list[Write]:
     """Return the writes without the drafts, returns and approvals of any version that is not `readable`."""
     shown: list[Write] = []
     held: dict[int, list[Write]] = {}  # writes held back until their version is accepted, by version id
@@ -40,7 +40,7 @@ def _accepted(acceptance: Write, filing: Sequence[Write]) -> list[Write]:
     The acceptance thus appears to have written those rows, such as the collecting forms (帳票).
     """
     # An import, a transfer (移管) or a renewal (年度更新) drafts and accepts at once, so no approval is hidden.
-    has_filing = any(not write.goes_with(acceptance) for write in filing)
+    has_filing = any(not write.is_in_same_request(acceptance) for write in filing)
     acceptance = replace(acceptance, hides_filing=has_filing)
     parts = {write.row: write for write in filing if not write.is_of_version}
     return [

@@ -11,7 +11,7 @@ _UPDATE = "update_entries"
 _TRANSFER = "complete_activity_transfer"
 
 
-def read_orders(writes: Sequence[Write], version: VersionModel) -> dict[Write, Write]:
+def read_scheduling_writes(writes: Sequence[Write], version: VersionModel) -> dict[Write, Write]:
     """Return a dict from each automatic entry update or transfer in `writes` to the write that scheduled it.
 
     Runs no query if there is no automatic write.

@@ -37,20 +37,20 @@ def record_history(request: SignedInRequest, kind: RecordKind, pk: int) -> HttpR
 def activity_history(request: SignedInRequest, pk: int) -> HttpResponse:
     activity = rules.find(Activity.objects.all(), request.user, "activity_history", pk=pk)
     entry = ActivityEntry(activity.pk, request.user)
-    return _render(request, entry, _present_version(entry))
+    return _render(request, entry, _current_version(entry))
 
 
 def personal_file_history(request: SignedInRequest, pk: int) -> HttpResponse:
     file = rules.find(PersonalFile.objects.all(), request.user, "personal_file_history", pk=pk)
     entry = FileEntry(pk, list(files.visible_versions(request.user, file)), request.user)
-    return _render(request, entry, _present_version(entry))
+    return _render(request, entry, _current_version(entry))
 
 
 def _in_force[Version: VersionModel](entry: RegisterEntry[Version], day: date) -> Version | None:
     return next((version for version in entry.versions if version.in_force(day)), None)
 
 
-def _present_version[Version: VersionModel](entry: RegisterEntry[Version]) -> Version:
+def _current_version[Version: VersionModel](entry: RegisterEntry[Version]) -> Version:
     if not entry.versions:
         raise Http404
     registered = [version for version in entry.versions if version.valid_from]

@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 from django.db.models import Model, QuerySet
 
 from nerima_core.history import actions
-from nerima_core.history.changes import Names
+from nerima_core.history.changes import ValueFormatter
 from nerima_core.history.record_history import VersionRow
 from nerima_core.history.versions import VersionModel
 from oversight.audits.sheet_history.action_kinds import KIND_BY_ACTION, ActionKind
@@ -74,7 +74,7 @@ class Write:
         columns = [field.attname for field in self.row._meta.concrete_fields]
         return {name for name in columns if getattr(self.before, name) != getattr(self.row, name)}
 
-    def goes_with(self, other: Write) -> bool:
+    def is_in_same_request(self, other: Write) -> bool:
         """Return whether the same user made both writes in the same request, less than a minute apart."""
         is_same_request = self.person.pk == other.person.pk and self.request_id == other.request_id
         return is_same_request and abs(self.when - other.when) < _ONE_OPERATION
@@ -104,7 +104,7 @@ def _writes_in(history: QuerySet) -> Iterator[Write]:
             person=Person(entry.history_user_id, entry.actor_name, entry.actor_department),
             action=entry.action,
             label=entry.action_label,
-            reason=actions.typed_reason(entry.action, entry.action_label, entry.history_change_reason or ""),
+            reason=actions.entered_reason(entry.action, entry.action_label, entry.history_change_reason or ""),
             request_id=entry.request_id,
             row=row,
             before=last.get(row.pk),
@@ -113,7 +113,7 @@ def _writes_in(history: QuerySet) -> Iterator[Write]:
         last[row.pk] = row
 
 
-def read_names(writes: Sequence[Write], without: Iterable[str]) -> Names:
+def read_names(writes: Sequence[Write], without: Iterable[str]) -> ValueFormatter:
     """Load the display names of the rows that the writes' foreign keys point to, with one query per related table.
 
     The fields named in `without` are skipped.
@@ -124,7 +124,7 @@ def read_names(writes: Sequence[Write], without: Iterable[str]) -> Names:
         for field in write.row._meta.concrete_fields:
             if field.remote_field and field.name not in skipped and (key := field.value_from_object(write.row)):
                 keys.setdefault(field.remote_field.model, set()).add(key)
-    names = Names()
+    names = ValueFormatter()
     for model, wanted in keys.items():
         names.learn(model, wanted)
     return names
@@ -143,7 +143,7 @@ def operations(writes: Iterable[Write]) -> list[list[Write]]:
 
 def _continues(operation: Sequence[Write], write: Write) -> bool:
     first = operation[0]
-    if not write.goes_with(operation[-1]):
+    if not write.is_in_same_request(operation[-1]):
         return False
     if write.action != first.action:
         # Any step that copies or rewrites a version saves its collecting forms (帳票) under this action.

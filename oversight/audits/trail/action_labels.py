@@ -11,7 +11,7 @@ def action_labels() -> list[str]:
     return sorted({localize(rule.label) for rule in RULES.values() if rule.only is not READS})
 
 
-def is_in_an_action(words: str) -> bool:
+def matches_action_label(words: str) -> bool:
     """Return whether any one action label contains all the words, including labels that earlier releases stored."""
     wanted = search_key(words).split()
     stored = IndexedChange.objects.order_by().values_list("action_label", flat=True).distinct()

@@ -12,7 +12,7 @@ from oversight.audits.trail import grouping, indexing
 ON_A_PAGE = 100  # most changes that a page indexes itself, so that it shows what was just saved
 
 
-def before_page() -> int:
+def index_before_page() -> int:
     """Index a small backlog of changes before a page is shown, or queue a large one.
 
     Return how many remain unindexed.
@@ -20,7 +20,7 @@ def before_page() -> int:
     return _index_or_queue(ON_A_PAGE)
 
 
-def before_file(request: HttpRequest) -> int:
+def index_before_export(request: HttpRequest) -> int:
     """Index pending changes before an export, and return how many the file will lack.
 
     With a large backlog, a browser's request continues as a job, which indexes everything first.
@@ -43,14 +43,14 @@ def _index_or_queue(most: int) -> int:
     return left
 
 
-def keep_up() -> int:
+def index_one_batch() -> int:
     """Index one batch of changes in the worker, and return how many are left (0 if the database is read-only)."""
     if not indexing.left() or connection.is_read_only:  # type: ignore[attr-defined]
         return 0
     return indexing.catch_up()
 
 
-def keep_grouping() -> bool:
+def group_one_batch() -> bool:
     """Group one batch of indexed changes into operations in the worker, and return whether more may be left."""
     return not connection.is_read_only and grouping.catch_up()  # type: ignore[attr-defined]
 

@@ -9,26 +9,26 @@ from django.db.models import F
 
 from incidents.public_explanation.versions import LABELS as PART_LABELS
 from nerima_core.common import fiscal_year
-from nerima_core.common.breach_rules import HEADS
+from nerima_core.common.breach_rules import REPORT_CRITERIA
 from nerima_core.common.tables.decoding import LABELS as ENCODINGS
 from nerima_core.common.wareki import format_date
 from nerima_core.exchange import registers
 from nerima_core.exchange.importing.operations import Operation
 from nerima_core.exchange.options import LeftOut
-from nerima_core.exchange.rows import correction_words
+from nerima_core.exchange.rows import correction_label
 from nerima_core.files import purposes
 from nerima_core.files.gate.findings import Concealed
 from nerima_core.history.verification import Fault
 from nerima_core.organization.models import Role
 from nerima_core.printing import catalog
 from nerima_core.printing.models import SheetLayout
-from oversight.audits.trail.registers import labelled
+from oversight.audits.trail.registers import with_table_labels
 from registry.disposal import kinds
 from registry.records.models import Checklist, Paper
 from registry.records.papers.composing import heading_of
 from registry.records.review.checks import RULES
 
-_ARTICLES = {head.code: head.article for head in HEADS}
+_ARTICLES = {head.code: head.article for head in REPORT_CRITERIA}
 _OPTIONS = {
     "columns": "列の対応",
     "constants": "全行に設定する値",
@@ -127,7 +127,7 @@ def _operations(stored: Any) -> str:
 def _options(options: Mapping[str, Any]) -> str:
     named = {**options, "taken": [LeftOut(code).label for code in options.get("taken", ())]}
     named["operations"] = _operations(options.get("operations", ()))
-    named["corrections"] = [correction_words(one) + f"を「{one['text']}」に" for one in options.get("corrections", ())]
+    named["corrections"] = [correction_label(one) + f"を「{one['text']}」に" for one in options.get("corrections", ())]
     named["accepted"] = options.get("accepted") and f"{len(options['accepted'])}件"
     return listed({_OPTIONS[key]: value for key, value in named.items() if value})
 
@@ -142,8 +142,8 @@ def _assignment(columns: Mapping[str, Any]) -> str:
     return listed({"役割": Role(columns["role"]).label} | period)
 
 
-def _faults(stored: list[dict[str, Any]]) -> str:
-    faults = labelled(Fault(**one) for one in stored)
+def _verification_errors(stored: list[dict[str, Any]]) -> str:
+    faults = with_table_labels(Fault(**one) for one in stored)
     return "\n".join(f"{fault.table}　{fault.row or ''}　{fault.message}" for fault in faults)
 
 
@@ -184,7 +184,7 @@ _COUNT = _by_value(lambda rows: f"{len(rows)}件（内容は保存値のとお�
 
 NAMERS: dict[str, Namer] = {
     "assessments.assessment.shown": _ISSUED,
-    "audits.trailcheck.found": _by_value(_faults),
+    "audits.trailcheck.found": _by_value(_verification_errors),
     "councils.agendaitem.matter_keys": _COUNT,
     "councils.consultation.series": _by_value(_series),
     "councils.meeting.series": _by_value(_series),

@@ -16,7 +16,7 @@ from django.db import models
 
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.history import changes
-from nerima_core.history.changes import UNREAD_FIELDS, Change, HistoryEntry
+from nerima_core.history.changes import UNLISTED_FIELDS, Change, HistoryEntry
 from nerima_core.history.links import Link
 from nerima_core.history.sealed import SealedField
 from nerima_core.printing import catalog, layout_parts
@@ -54,7 +54,7 @@ def between(pairs: Iterable[tuple[Any, Any]]) -> list[list[Change]]:
     ]
 
 
-def named(writes: Sequence[HistoryEntry]) -> list[HistoryEntry]:
+def with_readable_changes(writes: Sequence[HistoryEntry]) -> list[HistoryEntry]:
     """Return copies of the history entries whose changes show codes and JSON as readable text.
 
     Runs a few queries per table.
@@ -96,7 +96,7 @@ def _named(change: Change, field: Any, before: Any, after: Any, layouts: codes.L
     key = f"{field.model._meta.label_lower}.{field.name}"
     with suppress(*_UNREADABLE):
         if key == _WORDING:
-            return _wording(change.label, before, after)
+            return _layout_text_changes(change.label, before, after)
         sides = ((before, change.before), (after, change.after))
         label = _day_label(after.instance) if key == _REGISTERED_ON else change.label
         return [Change(label, *(text and _text(key, field, row, text, layouts) for row, text in sides))]
@@ -126,7 +126,7 @@ def _text(key: str, field: Any, row: Any, text: str, layouts: codes.Layouts) -> 
     return codes.listed(value) if isinstance(value, dict) and not hasattr(field, "in_words") else text
 
 
-def _wording(label: str, before: Any, after: Any) -> list[Change]:
+def _layout_text_changes(label: str, before: Any, after: Any) -> list[Change]:
     """Return a Change for each text that differs between two history rows of a layout, labelled as in the layout
     editor.
     """
@@ -172,7 +172,7 @@ def _stored_values(rows: Sequence[Any], by_row: dict[tuple[str, int], Link]) -> 
     fields = [
         field
         for field in rows[0].tracked_fields
-        if field.name not in UNREAD_FIELDS and not field.primary_key and not isinstance(field, SealedField)
+        if field.name not in UNLISTED_FIELDS and not field.primary_key and not isinstance(field, SealedField)
     ]
     found: list[StoredValues] = []
     was: dict[str, Any] = {}

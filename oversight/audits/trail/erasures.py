@@ -9,12 +9,12 @@ from django.db.models import Model, Q
 from disclosures.models import Erasure, Look
 from disclosures.requesters.services import names
 from nerima_core.common.text import search_key
-from nerima_core.history.encrypted_texts import is_clear
+from nerima_core.history.encrypted_texts import is_plaintext
 from nerima_core.history.sealed import STAND_IN
 from oversight.audits.models import IndexedChange
 
 
-def forget(rows: Iterable[Erasure], **kwargs: object) -> None:
+def blank_erased_texts(rows: Iterable[Erasure], **kwargs: object) -> None:
     """Blank the unencrypted texts in the search index for the disclosure request of each erasure.
 
     An erasure that lists nothing as remaining is skipped. Also used as a receiver of `rows_written`.
@@ -33,7 +33,7 @@ def _blank(change: IndexedChange, model: type[Model], number: str) -> bool:
     Does not save.
     """
     labels, reason = names.once_clear_columns(model).values(), vars(change)["reason"]
-    has_reason = is_clear(reason) and reason != change.action_label
+    has_reason = is_plaintext(reason) and reason != change.action_label
     if has_reason:
         change.reason = STAND_IN
     for one in (typed := [one for one in change.changes if one[0] in labels]):

@@ -19,12 +19,12 @@ def changed_field(words: str) -> Q:
     found = Q(fields__contains=words)
     for register, stored in sorted({(register, stored) for label, register, stored in _labels() if words in label}):
         found |= Q(register=register) & (Q(fields__startswith=f"{stored}\n") | Q(fields__contains=f"\n{stored}\n"))
-    if lists := [register for register, name in _lists().items() if words in name]:
+    if lists := [register for register, name in _line_models().items() if words in name]:
         found |= Q(register__in=lists)
     return found
 
 
-def is_in_a_label(words: str) -> bool:
+def matches_field_label(words: str) -> bool:
     """Return whether any field's model label or form label contains `words`."""
     return any(words in label for label in field_labels())
 
@@ -33,11 +33,11 @@ def is_in_a_label(words: str) -> bool:
 def field_labels() -> set[str]:
     stored = {str(field.verbose_name) for history in tables().values() for field in history.tracked_fields}
     stored |= {str(label) for history in tables().values() for label in history.instance_type.TRAIL_LABELS.values()}
-    return stored | {label for label, *_ in _labels()} | set(_lists().values())
+    return stored | {label for label, *_ in _labels()} | set(_line_models().values())
 
 
 @cache
-def _lists() -> dict[str, str]:
+def _line_models() -> dict[str, str]:
     """Return a dict from model label to verbose name, for the models whose rows are the lines of one form field.
 
     An example is an incident's quantities (件数・人数).

@@ -25,7 +25,7 @@ from nerima_core.history.sealed import STAND_IN
 from oversight.audits.models import IndexedChange
 from oversight.audits.trail import erasures, grouping
 from registry.records.models import RecordVersion
-from registry.records.register.record_history import identifying
+from registry.records.register.record_history import identifying_values
 
 # How many links are read, and then written in one transaction.
 AT_ONCE = 500
@@ -73,7 +73,7 @@ def _write(links: list[Link]) -> None:
     # Two who open the desk at the same time write the same.
     IndexedChange.objects.bulk_create(rows, ignore_conflicts=True)
     erased = [row.record for row in rows if row.register == Erasure._meta.label_lower]
-    erasures.forget(Erasure.objects.filter(pk__in=erased).select_related("case"))
+    erasures.blank_erased_texts(Erasure.objects.filter(pk__in=erased).select_related("case"))
 
 
 def _without_decrypted(pairs: Iterable[tuple[Any, Any]]) -> list[list[Change]]:
@@ -151,7 +151,7 @@ def _names(record: Any) -> list[str]:
     """Its subject first. A sheet is named after its business, so it is also found by what tells it from the others."""
     is_sealed = isinstance(record, SealableRow) and record.sealed  # the index would outlast its key
     subject = (record.trail_subject if is_sealed else str(record))[:_LONGEST_SUBJECT]
-    return [subject, *(identifying(record).values() if isinstance(record, RecordVersion) else ())]
+    return [subject, *(identifying_values(record).values() if isinstance(record, RecordVersion) else ())]
 
 
 def _by_table(links: Iterable[Link]) -> dict[str, list[int]]:

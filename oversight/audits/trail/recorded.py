@@ -64,7 +64,7 @@ def _whole(user: User, row: Any) -> tuple[RecordHistory, list[Any]]:
         of_filings = Q(file_version__in=story.versions) | Q(activity_version__companions__in=story.versions)
         return story, list(told.filter(of_filings).distinct())
     if isinstance(record := row.versions.first() if isinstance(row, _RECORDS) else row, RecordVersion):
-        story = record_history.story(user, record)
+        story = record_history.history_of_record(user, record)
         proposals = dict.fromkeys(one.proposal for one in story.versions)
         supervision = [row for one in entries_of(record).prefetch_related("files") for row in (one, *one.files.all())]
         comments = ReviewComment.objects.told().filter(proposal__in=list(proposals))
@@ -109,7 +109,7 @@ class Recorded:
         """Return its history as a plain list, newest first."""
         return [
             replace(write, subject=count_history.subject_of(write.row)) if isinstance(write.row, Quantity) else write
-            for write in display.named(entries(self.story.rows))
+            for write in display.with_readable_changes(entries(self.story.rows))
         ]
 
     def sheet_history_url(self, change: Link | None = None) -> str:
@@ -142,7 +142,7 @@ class Recorded:
     def identity(self) -> list[tuple[str, str]]:
         """What tells it from every other record of the same title."""
         current = self.story.current if self.story.versions else None
-        found = record_history.identifying(current) if isinstance(current, RecordVersion) else {}
+        found = record_history.identifying_values(current) if isinstance(current, RecordVersion) else {}
         if activity := getattr(current, "activity", None):
             found["業務登録番号"] = found.get("業務登録番号") or activity.number
         return [(label, words) for label, words in found.items() if words]

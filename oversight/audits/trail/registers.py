@@ -111,7 +111,7 @@ def filter_label(value: str) -> str:
     return register if register == name else f"{register}（{name}）"
 
 
-def labelled(faults: Iterable[Fault]) -> list[Fault]:
+def with_table_labels(faults: Iterable[Fault]) -> list[Fault]:
     """Return copies of the verification errors with each database table name replaced by its Japanese label."""
     labels = _table_labels()
     return [replace(fault, table=labels.get(fault.table, RETIRED)) for fault in faults]

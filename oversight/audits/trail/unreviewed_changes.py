@@ -49,14 +49,16 @@ def without_second_person(since: date, until: date) -> dict[str, list[IndexedCha
     typed_later = (issued | Q(action="record_approval")) & Q(approval_typed_on__isnull=False)
     kinds = {
         "紙の決裁（事後入力）": Q(reason__contains=SKIPPED, reason__endswith=AFTERWARDS)
-        | _wrote(Dispatch, typed_later),
-        "紙の決裁": Q(reason__contains=SKIPPED) | _wrote(Dispatch, issued & Q(approval=Approval.RECORDED)),
+        | _history_matches(Dispatch, typed_later),
+        "紙の決裁": Q(reason__contains=SKIPPED) | _history_matches(Dispatch, issued & Q(approval=Approval.RECORDED)),
         "自ら起案して提出": Q(action__in=OWN_FILINGS) | _head_filed(ActivityVersion) | _head_filed(PersonalFileVersion),
         "自己承認": asked_and_approved
         | Q(action__in=["confirm_improvement", "confirm_remedy"], actor=_last_actor("report_(improvement|remedy)"))
-        | _wrote(Copy, Q(action="approve_copy", is_self_approved=True))
-        | _wrote(AccessChange, own_access),
-        "決裁を経ない発出": _wrote(Dispatch, issued & ~Q(approval__in=[Approval.APPROVED, Approval.RECORDED])),
+        | _history_matches(Copy, Q(action="approve_copy", is_self_approved=True))
+        | _history_matches(AccessChange, own_access),
+        "決裁を経ない発出": _history_matches(
+            Dispatch, issued & ~Q(approval__in=[Approval.APPROVED, Approval.RECORDED])
+        ),
     }
     # Skip these models, because the step of a proposal or yearly renewal that writes them is listed itself.
     parts = [*(model._meta.label_lower for model in _SHEETS), "records.renewalline", "records.periodend"]
@@ -69,18 +71,18 @@ def without_procedure(since: date, until: date) -> dict[str, list[IndexedChange]
     These are imports, including those run by a command, and direct registrations or changes.
     """
     in_force = Q(valid_from__isnull=False)
-    overwritten = reduce(or_, (_wrote(model, in_force & Q(history_type="~")) for model in _VERSIONS))
-    written = reduce(or_, (_wrote(model, in_force & ~_grants_abolition(model)) for model in _VERSIONS))
+    overwritten = reduce(or_, (_history_matches(model, in_force & Q(history_type="~")) for model in _VERSIONS))
+    written = reduce(or_, (_history_matches(model, in_force & ~_grants_abolition(model)) for model in _VERSIONS))
     is_known = Q(action__regex=_PROCEDURE) | Q(action__in=[IMPORT, *CORRECTIONS])
     kinds = {
         "取込みによる上書き": Q(action=IMPORT) & overwritten,
-        "取込み": _wrote(ImportRun, Q(action=IMPORT, status=RunState.APPLIED)),
+        "取込み": _history_matches(ImportRun, Q(action=IMPORT, status=RunState.APPLIED)),
         "直接の登録・変更": BY_PERSON & ~is_known & written,
     }
     return _by_kind(since, until, kinds, ~Q(fields=""))
 
 
-def _wrote(model: type[TrackedWrites], condition: Q) -> Q:
+def _history_matches(model: type[TrackedWrites], condition: Q) -> Q:
     """Return a Q object for the indexed changes of `model` whose history row meets `condition`."""
     history = model.history  # type: ignore[attr-defined]
     # Compared as a range, or SQLite would search by the date, which all rows of an import share.
@@ -98,7 +100,9 @@ def _head_filed(model: type[TrackedModel]) -> Q:
     writer = OuterRef("history_user_id")
     heads = Assignment.objects.as_of(day).filter(user=writer, role=Role.HEAD, department=OuterRef("department"))
     drafted = model.history.filter(id=OuterRef("id"), history_type="+", history_user_id=writer)
-    return _wrote(model, Q(Exists(heads), Exists(drafted), action__startswith="submit_", status=Status.SUBMITTED))
+    return _history_matches(
+        model, Q(Exists(heads), Exists(drafted), action__startswith="submit_", status=Status.SUBMITTED)
+    )
 
 
 def _grants_abolition(model: type[TrackedModel]) -> Q:

@@ -17,7 +17,7 @@ from nerima_core.common.views import download, query_string_with, render_form
 from nerima_core.exchange import slow_requests
 from nerima_core.history import encrypted_texts
 from nerima_core.history.links import Link
-from nerima_core.history.record_history import Chapter
+from nerima_core.history.record_history import VersionSummary
 from nerima_core.history.verification import Fault, check
 from nerima_core.web.lists import ListView
 from oversight.audits.change_search import paging
@@ -62,19 +62,19 @@ class ChangeListView(ListView):
         self.form = ChangeSearchForm(request.GET)
 
     def get(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
-        is_json = list_exports.asks_json(request)
-        makes_file = (is_json or list_exports.asked(request)) and not self.refusal
+        is_json = list_exports.wants_json(request)
+        makes_file = (is_json or list_exports.requested_format(request)) and not self.refusal
         if makes_file:
-            self.left = backlog.before_file(request)
+            self.left = backlog.index_before_export(request)
         else:
-            self.left = backlog.before_page()
+            self.left = backlog.index_before_page()
         if makes_file and not self.errors:
             if (rows := _few(self.listed, searching.MOST_IN_A_FILE)) is not None:
                 export = list_exports.of(self.title, [*searching.COLUMNS, readable_column(rows)], rows, self.today)
                 export = replace(export, conditions=self.get_conditions)
-                return list_exports.answer(request, export, IndexedChange.objects.none())
+                return list_exports.export_response(request, export, IndexedChange.objects.none())
             self.refusal = _too_many(searching.MOST_IN_A_FILE)
-        return list_exports.json_refusal(self.errors or [self.refusal]) if is_json else super().get(request)
+        return list_exports.json_error_response(self.errors or [self.refusal]) if is_json else super().get(request)
 
     @property
     def errors(self) -> list[str]:
@@ -156,7 +156,7 @@ class ChangeListView(ListView):
 @require_GET
 def change_evidence(request: HttpRequest) -> HttpResponse:
     """検索の結果の証拠ファイル, with what stood before each of the changes."""
-    view = ChangeListView(left=backlog.before_file(request))
+    view = ChangeListView(left=backlog.index_before_export(request))
     view.setup(request)
     rows = _few(view.listed, evidence.MOST)
     if rows is None or view.errors:
@@ -200,7 +200,7 @@ def recorded_changes(request: HttpRequest, register: str, pk: int) -> HttpRespon
         "sheet_url": sheet_url,
         "stored": display.stored_values(recorded.trails.values(), links),
         "links": links,
-        "faults": registers.labelled(faults),
+        "faults": registers.with_table_labels(faults),
         "register": registers.label_of(register),
     }
     if form.is_valid():
@@ -243,19 +243,19 @@ def _answer_evidence(
     shown: Sequence[Link],
     links: Sequence[Link],
     faults: Sequence[Fault],
-    chapters: Sequence[Chapter] = (),
+    chapters: Sequence[VersionSummary] = (),
 ) -> HttpResponse:
     now, actor = timezone.now(), request.user.acting_as("change_evidence")
     changes_told, made_by = indexing.told(shown), f"{actor.department}　{actor.name}".strip()
     names = {(one.version._meta.label_lower, one.version.pk): one.name for one in chapters}
-    made = Evidence(title, conditions, changes_told, links, registers.labelled(faults), now, made_by, names)
+    made = Evidence(title, conditions, changes_told, links, registers.with_table_labels(faults), now, made_by, names)
     return download(evidence.packed(made), f"evidence-{timezone.localtime(now):%Y%m%d-%H%M}.zip", "application/zip")
 
 
 @require_GET
 def unusual_changes(request: HttpRequest) -> HttpResponse:
     """通常と異なる操作: without a second person or a procedure, corrected afterwards, at night, many at once."""
-    left = backlog.before_page()
+    left = backlog.index_before_page()
     form = PeriodForm(request.GET)
     chosen = form.cleaned_data if form.is_valid() else {}
     until = chosen.get("until") or max(chosen.get("since") or date.min, timezone.localdate())

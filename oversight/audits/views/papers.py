@@ -12,7 +12,7 @@ from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services.approvals import ApprovalState
 from nerima_core.dispatches.views.mixins import IssueMixin
 from nerima_core.organization import rules
-from nerima_core.web.error_handling import refuse_output
+from nerima_core.web.error_handling import redirect_if_facts_changed
 from nerima_core.web.forms import ReasonForm
 from nerima_core.web.service_views import ServiceFormView
 from nerima_core.web.sheets import sheet_html, sheet_pdf
@@ -57,7 +57,7 @@ def print_audit_paper(request: HttpRequest, pk: int) -> HttpResponse:
     paper = rules.find(_PAPERS, request.user, "print_audit_paper", pk=pk)
     if paper.file_id:
         return htmx_redirect(request, "download_file", pk=paper.file_id)
-    refusal = refuse_output(
+    refusal = redirect_if_facts_changed(
         request, ApprovalState.of(kinds.get(paper.PAPER_KIND), paper).changes, paper.get_absolute_url()
     )
     return refusal or sheet_pdf(request, CODE, paper, f"audit-paper-{pk}")

@@ -82,4 +82,4 @@ def view_trailcheck(request: HttpRequest, pk: int) -> HttpResponse:
 def shown_faults(check: Any) -> list[tuple[Fault, list[Change]]]:
     """見つかったこと; of the first EXPLAINED also where the two sides differ, as they do now."""
     changes = [differences(fault) if at < EXPLAINED else [] for at, fault in enumerate(check.faults)]
-    return list(zip(registers.labelled(check.faults), changes, strict=True))
+    return list(zip(registers.with_table_labels(check.faults), changes, strict=True))

@@ -67,7 +67,7 @@ Cells = dict[Department, Cell]
 Column = tuple[Cells, Total]
 
 
-def worst(states: Iterable[str]) -> str:
+def worst_state(states: Iterable[str]) -> str:
     """Return the most urgent of the states: OVERDUE, then OPEN, then DONE, or NOT_APPLICABLE if none of them occurs."""
     found = set(states)
     return next((one for one in (OVERDUE, OPEN, DONE) if one in found), NOT_APPLICABLE)
@@ -113,7 +113,7 @@ def _training(scope: Scope) -> Column:
         done, total = own[DONE], own.total()
         listed = Figure(total, scope.url("trainee_list", section))
         text = f"受講{'済' * (done == total)} {done:,}/{total:,}" if total else "対象外"
-        cells[section] = Cell(worst(own), text, f"未受講 {total - done:,}人" if done < total else "", listed)
+        cells[section] = Cell(worst_state(own), text, f"未受講 {total - done:,}人" if done < total else "", listed)
     coming = [one.due_on for one in courses if one.due_on >= scope.today] or [one.due_on for one in courses[-1:]]
     url, rule = f"{reverse('trainee_list')}?year={scope.year}", _deadline(coming[0]) if coming else "研修の計画なし"
     return cells, _total(sum(counts.values(), Counter[str]()), url, "人", rule)
@@ -122,7 +122,10 @@ def _training(scope: Scope) -> Column:
 def _self_check(scope: Scope) -> Column:
     cells, due_on = {}, scope.plan.self_check_due_on or scope.today
     for section, checks in scope.grouped(evidence.checks(scope)).items():
-        state, listed = worst(one.state for one in checks), Figure(len(checks), scope.url("self_check_list", section))
+        state, listed = (
+            worst_state(one.state for one in checks),
+            Figure(len(checks), scope.url("self_check_list", section)),
+        )
         if not checks:
             cells[section] = Cell(OPEN, "未送付", "", listed, is_offices=True)
         elif state == DONE:
@@ -143,7 +146,7 @@ def _log_review(scope: Scope) -> Column:
         if missing:
             is_early = missing[0].last >= scope.today
             words = "、".join(dict.fromkeys(one.label for one in missing))
-            state = worst(one.state for one in missing)
+            state = worst_state(one.state for one in missing)
             cells[section] = Cell(state, "対象期間中" if is_early else "未点検", words, listed, is_offices=is_early)
         elif any(system.pk in suspect for system in has_systems[section]):
             cells[section] = Cell(DONE, "異常あり", "確認待ち", listed, is_flagged=True)

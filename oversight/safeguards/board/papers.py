@@ -20,10 +20,10 @@ from nerima_core.web.linked_counts import DONE, NOT_APPLICABLE, STATE_LABELS
 from oversight.audits.models import Audit, AuditFinding, AuditStatus
 from oversight.audits.rotation.schedule import Schedule
 from oversight.safeguards.board import evidence
-from oversight.safeguards.board.report import draft
+from oversight.safeguards.board.report import draft_answers
 from oversight.safeguards.board.rows import Board
 from oversight.safeguards.board.scopes import Scope
-from oversight.safeguards.board.tables import FURTHER, Table, day_cell
+from oversight.safeguards.board.tables import EXTRA_SOURCES, Table, day_cell
 from oversight.safeguards.models import (
     WARD_POSTS,
     CourseAttendance,
@@ -33,7 +33,7 @@ from oversight.safeguards.models import (
     LogReview,
     SelfCheckAnswer,
 )
-from oversight.safeguards.services.logs import standing_incident
+from oversight.safeguards.services.logs import active_incident_of
 from registry.records.contracts.inspection_status import departments_of, state_in_year
 from registry.records.contracts.inspections import INSPECTION, inspections_of_year
 from registry.records.models import OutsourcingVersion, SupervisionEntry
@@ -56,13 +56,13 @@ def _holders(rows: Iterable[Designation], kind: str) -> str:
     return "、".join(f"{row.post} {row.name}".strip() for row in rows if row.kind == kind)
 
 
-def posts(scope: Scope) -> list[tuple[str, str]]:
+def municipality_posts(scope: Scope) -> list[tuple[str, str]]:
     """Return (title, holders' names) for each of the two municipality-wide posts."""
     rows = list(Designation.objects.as_of(scope.day).filter(kind__in=WARD_POSTS))
     return [(scope.plan.title_of(kind), _holders(rows, kind) or "（未登録）") for kind in WARD_POSTS]
 
 
-def manager(section: Department, rows: Iterable[Designation]) -> str:
+def manager_names(section: Department, rows: Iterable[Designation]) -> str:
     """Return the names of the protection managers (保護責任者) in `rows`.
 
     If there is none, return a "not registered" note with the title of the section's head.
@@ -91,7 +91,7 @@ def designation_fragments(scope: Scope) -> list[str]:
         facts = [
             ("基準日", format_date(scope.day)),
             ("所管課", section.full_name),
-            (scope.plan.manager_title, manager(section, rosters[section])),
+            (scope.plan.manager_title, manager_names(section, rosters[section])),
         ]
         rows = ([row.work_name, row.number, row.name, row.post, day_cell(row.valid_from)] for row in handlers)
         table = Table("事務取扱担当者", ["事務", "職員番号*", "氏名*", "職名*", "指定日*"], rows)
@@ -116,19 +116,21 @@ def evidence_fragment(board: Board, scope: Scope) -> str:
     """
     rows = [row for row in board.rows if row.department in scope.lines]
     is_whole, duties = len(rows) == len(board.rows), [duty for duty in Duty if duty in board.totals]
-    answers = ([one.question, one.answer, "、".join(map(str, one.facts)), one.note] for one in draft(board) * is_whole)
+    answers = (
+        [one.question, one.answer, "、".join(map(str, one.facts)), one.note] for one in draft_answers(board) * is_whole
+    )
     states = ([row.department.full_name, *(_cell(row.cells[duty]) for duty in duties)] for row in rows)
     tables = [
         *[Table("概要", ["事項", "状況*", "件数", "備考"], answers)] * is_whole,
         Table("課別の実施状況", ["所管課", *(str(duty.label) for duty in duties)], states),
         *(table for duty in duties for table in _TABLES[duty](scope)),
-        *(table for source in FURTHER for table in source(scope)),
+        *(table for source in EXTRA_SOURCES for table in source(scope)),
     ]
     facts = [
         ("基準日", format_date(scope.day)),
         ("作成日", format_date(scope.today)),
         ("対象", "すべての課" if is_whole else "、".join(row.department.full_name for row in rows)),
-        *posts(scope),
+        *municipality_posts(scope),
     ]
     if off := [str(duty.label) for duty in Duty if duty not in duties]:
         facts.append(("管理の対象外", "、".join(off)))
@@ -247,7 +249,7 @@ def _log_result(review: LogReview) -> str:
     lines = [review.anomalies or "異常なし"]
     if review.action_taken:
         lines.append(f"対応：{review.action_taken}")
-    if standing_incident(review):
+    if active_incident_of(review):
         lines.append("事故として登録済み")
     elif review.dismissal_reason:
         lines.append(f"報告不要の理由：{review.dismissal_reason}")

@@ -57,7 +57,7 @@ class Answer(NamedTuple):
     note: str = ""
 
 
-def draft(board: Board) -> list[Answer]:
+def draft_answers(board: Board) -> list[Answer]:
     """Return the draft answers for the periodic report (定期報告), as of the board's day."""
     unrecorded = "このシステムには記録がありません。"
     return [

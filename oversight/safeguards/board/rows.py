@@ -11,7 +11,7 @@ from nerima_core.history.result_cache import ResultCache
 from nerima_core.organization.features import codes_off, is_on
 from nerima_core.organization.models import Department
 from nerima_core.web.linked_counts import NOT_APPLICABLE, OPEN, OVERDUE
-from oversight.safeguards.board.columns import COLUMNS, Cell, Total, worst
+from oversight.safeguards.board.columns import COLUMNS, Cell, Total, worst_state
 from oversight.safeguards.board.evidence import courses
 from oversight.safeguards.board.scopes import Scope
 from oversight.safeguards.models import Duty, SafeguardReminder
@@ -31,7 +31,7 @@ class BoardRow:
     @cached_property
     def state(self) -> str:
         """The most urgent state among the row's cells. A cell that awaits the office's review counts as open."""
-        return worst(OPEN if cell.is_flagged else cell.state for cell in self.cells.values())
+        return worst_state(OPEN if cell.is_flagged else cell.state for cell in self.cells.values())
 
     @cached_property
     def owed(self) -> dict[str, Cell]:
@@ -44,7 +44,7 @@ class BoardRow:
         return any(cell.state == OVERDUE for cell in self.owed.values())
 
     @property
-    def owed_words(self) -> str:
+    def outstanding_text(self) -> str:
         """The department's outstanding duties as one line of text.
 
         For example 「研修：受講 18/20（未受講 2人）／自己点検：未提出（3日超過）」.

@@ -76,7 +76,7 @@ class Scope:
         return "、".join(self.lineage.departments[pk].full_name for pk in self.lineage.heirs(department))
 
 
-def within_reach(actor: Actor, action: str) -> set[int] | None:
+def permitted_department_ids(actor: Actor, action: str) -> set[int] | None:
     """Return the ids of the departments on which `actor` may perform `action`, or None for all departments."""
     if not isinstance(actor, User) or rules.may_on_all(actor, action):
         return None

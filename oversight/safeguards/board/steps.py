@@ -70,7 +70,7 @@ def review_url(period: evidence.Period) -> str:
     return f"{reverse('record_log_review', args=[period.system.pk])}?first={period.first}&last={period.last}"
 
 
-def known_facts(sheet: SelfCheck, registers: Iterable[str], user: User, today: date) -> dict[str, list[StepLink]]:
+def register_facts(sheet: SelfCheck, registers: Iterable[str], user: User, today: date) -> dict[str, list[StepLink]]:
     """Return the facts to show beside self-check items, as a dict from an item's `register` to links.
 
     A fact is the board's cell or a result of the audit's pre-check. A link's URL may be empty.

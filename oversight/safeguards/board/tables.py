@@ -16,13 +16,13 @@ class Table(NamedTuple):
 
 
 Source = Callable[[Scope], Iterable[Table]]
-FURTHER: list[Source] = []
+EXTRA_SOURCES: list[Source] = []
 
 
 def register(source: Source) -> None:
     """Register a function whose tables follow the duties' tables in the evidence PDF. Call it in `AppConfig.ready`."""
-    if source not in FURTHER:
-        FURTHER.append(source)
+    if source not in EXTRA_SOURCES:
+        EXTRA_SOURCES.append(source)
 
 
 def day_cell(day: Any) -> str:

@@ -9,8 +9,8 @@ from django.forms.models import fields_for_model
 from nerima_core.common.tables import limits
 from nerima_core.common.tables.datatypes import TableError
 from nerima_core.common.tables.reader import ACCEPTED
-from nerima_core.web.forms import ReasonForm, TwoColumnForm, field_of
-from oversight.safeguards.imports import ROSTER, Lines, read_lines
+from nerima_core.web.forms import ReasonForm, TwoColumnForm, form_field_for
+from oversight.safeguards.imports import ROSTER, RosterTable, read_lines
 
 
 class RowForm(TwoColumnForm):
@@ -21,7 +21,7 @@ class RowForm(TwoColumnForm):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields = (
-            fields_for_model(self.model, self.VALUES, formfield_callback=partial(field_of, rows=2)) | self.fields
+            fields_for_model(self.model, self.VALUES, formfield_callback=partial(form_field_for, rows=2)) | self.fields
         )
 
     @classmethod
@@ -30,14 +30,14 @@ class RowForm(TwoColumnForm):
         return {name: getattr(row, name) for name in (*cls.VALUES, "lock")} if isinstance(row, cls.model) else {}
 
 
-class TableField(forms.FileField):
-    """A file field for a roster in CSV or Excel format. It cleans to `Lines`, or to None if no file was sent."""
+class RosterFileField(forms.FileField):
+    """A file field for a roster in CSV or Excel format. It cleans to `RosterTable`, or to None if no file was sent."""
 
     def __init__(self, **options: Any) -> None:
         super().__init__(**options)
         self.widget.attrs |= {"accept": ",".join(ACCEPTED), "data-limit": limits.MAX_BYTES}
 
-    def clean(self, data: Any, initial: Any = None) -> Lines | None:
+    def clean(self, data: Any, initial: Any = None) -> RosterTable | None:
         """Parse the uploaded roster, or return None if there is none. Raises ValidationError if it cannot be read."""
         if not (sent := super().clean(data, initial)):
             return None

@@ -9,8 +9,8 @@ from django.core import signing
 from django.utils import timezone
 
 from nerima_core.common.inclusive_end_dates import LastDayForm
-from nerima_core.common.plausibility.codes import shape_doubt
-from nerima_core.common.plausibility.kinds import ValueKind, doubt
+from nerima_core.common.plausibility.codes import conversion_warning
+from nerima_core.common.plausibility.kinds import ValueKind, implausibility_warning
 from nerima_core.common.row_fields import MOST_ROWS, Column, RowsFormField
 from nerima_core.common.tables.limits import MAX_BYTES
 from nerima_core.common.values.dates import DateDirection
@@ -21,8 +21,8 @@ from nerima_core.web.forms import StepForm, TwoColumnForm, TwoColumnLockForm, da
 from oversight.assessments.models import AssessedWork
 from oversight.audits.forms.boxes import sections_today
 from oversight.safeguards.board.evidence import Trainee
-from oversight.safeguards.forms.base import RowForm, TableField
-from oversight.safeguards.imports import Lines, RosterLine
+from oversight.safeguards.forms.base import RosterFileField, RowForm
+from oversight.safeguards.imports import RosterLine, RosterTable
 from oversight.safeguards.models import WARD_POSTS, Course, Designation, DesignationKind
 from oversight.safeguards.services import courses, roster
 
@@ -43,7 +43,7 @@ class DesignateForm(TwoColumnForm):
         columns=_PERSON,
         help_text=f"{MOST_ROWS}人まで。変更履歴に残るため、職員番号、氏名、職名のほかは入力しないでください。",
     )
-    file = TableField(
+    file = RosterFileField(
         label="名簿のファイル",
         required=False,
         help_text="CSVまたはExcel。見出しは、職員番号、氏名、職名です。"
@@ -79,24 +79,28 @@ class DesignateForm(TwoColumnForm):
         if given.get("table") and not (given.get("file") or given.get("people")):
             with suppress(signing.BadSignature):
                 rows, notes = signing.loads(given["table"], salt=_SALT)
-                given["file"] = Lines([RosterLine(*row) for row in rows], notes)
+                given["file"] = RosterTable([RosterLine(*row) for row in rows], notes)
         if not {"people", "file"} & self.errors.keys() and bool(given.get("people")) == bool(given.get("file")):
             self.add_error("people", "職員を入力するか、名簿のファイルを添付するか、どちらか一方にしてください。")
         if given.get("work") and given.get("work_name"):
             self.add_error("work_name", "一覧の事務を選択した場合は、空欄にしてください。")
         return given
 
-    def ask_about_names(self) -> bool:
+    def add_confirmation_checkboxes(self) -> bool:
         """Add a confirmation checkbox for each suspicious staff number and each suspicious new name in the file.
 
         Returns whether any of them is still unchecked.
         """
         rows = self.cleaned_data["file"].rows if self.cleaned_data["file"] else ()
         names = ((line.cells.get("name", ""), line.place) for line in rows)
-        asked = {name: f"{place}：{words}" for name, place in names if (words := doubt(name, ValueKind.PERSON))}
+        asked = {
+            name: f"{place}：{words}"
+            for name, place in names
+            if (words := implausibility_warning(name, ValueKind.PERSON))
+        }
         known = set(Designation.objects.standing().values_list("name", flat=True)) if asked else set()
         choices = [(name, words) for name, words in asked.items() if name not in known]
-        choices += _doubtful_numbers(rows)
+        choices += _number_warnings(rows)
         if choices:
             self.fields["confirmed_names"] = forms.MultipleChoiceField(
                 label="このままでよい氏名・職員番号", choices=choices, widget=forms.CheckboxSelectMultiple,
@@ -104,7 +108,7 @@ class DesignateForm(TwoColumnForm):
             )  # fmt: skip
         return bool(choices) and not set(dict(choices)) <= set(self["confirmed_names"].value())
 
-    def keep_table(self) -> None:
+    def store_previewed_rows(self) -> None:
         """Store the file's signed rows in a hidden field, because a browser does not resend the file
         after the preview.
         """
@@ -194,7 +198,7 @@ class TickAttendanceForm(StepForm):
         return {"ticks": ticks} | given
 
 
-def _doubtful_numbers(lines: Sequence[RosterLine]) -> list[tuple[str, str]]:
+def _number_warnings(lines: Sequence[RosterLine]) -> list[tuple[str, str]]:
     """Return (staff number, warning) for each number whose format is suspicious.
 
     Missing leading zeros cause no warning, because the roster ignores them when it compares numbers.
@@ -202,6 +206,6 @@ def _doubtful_numbers(lines: Sequence[RosterLine]) -> list[tuple[str, str]]:
     doubts = {}
     for line in lines:
         number = line.cells.get("number", "")
-        if words := shape_doubt(number):
+        if words := conversion_warning(number):
             doubts[number] = f"{line.place}：{words}"
     return list(doubts.items())

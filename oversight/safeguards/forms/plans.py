@@ -44,7 +44,7 @@ class RemindForm(StepForm):
     def __init__(self, *args: Any, rows: Sequence[BoardRow], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         field: Any = self.fields["departments"]
-        field.choices = [(row.department.pk, f"{row.department.full_name}　{row.owed_words}") for row in rows]
+        field.choices = [(row.department.pk, f"{row.department.full_name}　{row.outstanding_text}") for row in rows]
         field.initial = [row.department.pk for row in rows if row.is_behind]
 
 

@@ -37,14 +37,14 @@ class DesignationKind(models.TextChoices):
 WARD_POSTS = (DesignationKind.CHIEF, DesignationKind.AUDITOR)
 
 
-def plain_number(text: str) -> str:
+def normalized_staff_number(text: str) -> str:
     """Normalize a staff number for storage: apply NFKC and strip outer whitespace."""
     return unicodedata.normalize("NFKC", text).strip()
 
 
 def number_key(text: str) -> str:
     """Return a staff number's comparison key: upper case and without leading zeros, which Excel drops."""
-    return re.sub("^0+(?=.)", "", plain_number(text).upper())
+    return re.sub("^0+(?=.)", "", normalized_staff_number(text).upper())
 
 
 class DesignationQuerySet(SoftDeleteQuerySet):

@@ -15,7 +15,7 @@ from oversight.safeguards.models.roster import number_key
 from oversight.safeguards.services.rows import require_open
 
 
-class Sheet:
+class AttendanceBatch:
     """A batch of attendance records for one course, collected with `add` and written by `save`."""
 
     def __init__(

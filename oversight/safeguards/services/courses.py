@@ -13,7 +13,7 @@ from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from oversight.safeguards.models import Course, CourseAttendance, Duty, SafeguardPlan
 from oversight.safeguards.models.roster import number_key
-from oversight.safeguards.services.attendance import Sheet
+from oversight.safeguards.services.attendance import AttendanceBatch
 from oversight.safeguards.services.rows import cancel, locked, require_open
 
 FIELDS = ("title", "audience", "due_on")
@@ -57,7 +57,7 @@ def record_attendance(
     """Record the attendance of the staff numbers that `ticks` lists for each course, and return how many were new."""
     saved, token = 0, uuid4()
     for course, numbers in ticks.items():
-        sheet = Sheet(course, token, actor, "record_attendance", on)
+        sheet = AttendanceBatch(course, token, actor, "record_attendance", on)
         for number in numbers:
             if (people := sheet.people.get(number_key(number))) is None:
                 raise rules.NotPermitted("record_attendance")

@@ -91,7 +91,7 @@ def _write(review: LogReview, values: Mapping[str, Any], actor: Actor, action: s
     return review.store_as(actor, action=action, **values)
 
 
-def standing_incident(review: LogReview) -> Incident | None:
+def active_incident_of(review: LogReview) -> Incident | None:
     """Return the incident linked to the log review, or None if there is none or it was cancelled."""
     return review.incident if review.incident and review.incident.status != IncidentStatus.CANCELLED else None
 
@@ -105,7 +105,7 @@ def report_log_incident(review: LogReview, *, actor: Actor, on: date, **report: 
     review = locked(review, actor, "report_log_incident")
     if not review.anomalies:
         raise DomainError("この点検には、異常の記録がありません。先に点検の記録を編集してください。")
-    if standing_incident(review):
+    if active_incident_of(review):
         raise DomainError("この異常は、事故として報告済みです。点検の記録から開いてください。")
     incident = report_incident(actor=actor, on=on, **report)
     review.store_as(actor, action="report_log_incident", incident=incident, dismissal_reason="")

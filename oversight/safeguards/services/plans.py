@@ -59,7 +59,7 @@ def plan_safeguards(
         if due_on < on and plan.fiscal_year == fiscal_year.of(on):
             raise ValidationError({"self_check_due_on": "回答期限は、本日以後の日にしてください。"})
         for sheet in plan.sheets.filter(submitted_on=None).select_related("department"):
-            _ask(sheet, due_on, on, actor)
+            _request_answers(sheet, due_on, on, actor)
     send_self_checks(plan, actor=actor, on=on)
     return plan
 
@@ -76,10 +76,10 @@ def send_self_checks(plan: SafeguardPlan, *, actor: Actor, on: date) -> None:
     sheets = [SelfCheck(plan=plan, department=one) for one, line in lines.items() if have.isdisjoint(line)]
     bulk.create_all_as(sheets, actor, action=_ACTION)
     for sheet in sheets:
-        _ask(sheet, plan.self_check_due_on, on, actor)
+        _request_answers(sheet, plan.self_check_due_on, on, actor)
 
 
-def _ask(sheet: SelfCheck, due_on: date, on: date, actor: Actor) -> None:
+def _request_answers(sheet: SelfCheck, due_on: date, on: date, actor: Actor) -> None:
     words = f"{sheet.plan.year_label}の自己点検に、{format_date(due_on)}までに回答してください。"
     tell_department(sheet, mailable(words), on, actor, task="self_checks")
 

@@ -55,7 +55,7 @@ def _remind(plan: SafeguardPlan, rows: Iterable[BoardRow], note: str, actor: Act
     told, without = 0, []
     for row in rows:
         people = holders(SECTION_STAFF, on, row.department)
-        text = with_note(f"{plan}に、未完了のものがあります。", f"{row.owed_words}。{note}")
+        text = with_note(f"{plan}に、未完了のものがあります。", f"{row.outstanding_text}。{note}")
         if not people:
             without.append(row.department.full_name)
             continue

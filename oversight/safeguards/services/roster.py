@@ -21,9 +21,9 @@ from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department, User
 from oversight.assessments.models import AssessedWork
-from oversight.safeguards.imports import RosterLine, day_in, each
+from oversight.safeguards.imports import RosterLine, day_in, parse_rows
 from oversight.safeguards.models import WARD_POSTS, Designation, DesignationKind, SafeguardPlan
-from oversight.safeguards.models.roster import number_key, plain_number
+from oversight.safeguards.models.roster import normalized_staff_number, number_key
 from oversight.safeguards.services.rows import Entered, cancel, locked
 
 FIELDS = ("name", "post", "valid_from", "valid_to")
@@ -41,7 +41,7 @@ def designate_staff(*, lines: Sequence[RosterLine], defaults: Mapping[str, Any],
     rules.require_action(actor, _ACTION)
     User.objects.select_for_update().earliest("pk")  # serializes submissions, which would not see each other's rows
     reader = _Reader(defaults, actor)
-    rows = [row for row in each(lines, reader.read) if row]
+    rows = [row for row in parse_rows(lines, reader.read) if row]
     bulk.create_all_as(rows, actor, action=_ACTION)
     notes = [f"{len(lines) - len(rows):,}件は、指定済みのため変更していません。"] if len(rows) < len(lines) else []
     if unknown := list(dict.fromkeys(row.work_name for row in rows if row.work_name and row.work is None)):
@@ -94,7 +94,8 @@ class _Reader:
         first = day_in(cells.get("valid_from", ""), around) or self.defaults["valid_from"]
         row = Designation(
             kind=self._kind(cells.get("kind", "")), department=self._department(cells.get("department", ""), first),
-            number=plain_number(cells.get("number", "")), name=cells.get("name", ""), post=cells.get("post", ""),
+            number=normalized_staff_number(cells.get("number", "")), name=cells.get("name", ""),
+            post=cells.get("post", ""),
             valid_from=first, valid_to=day_in(cells.get("valid_to", ""), around), token=self.token,
         )  # fmt: skip
         if row.kind == DesignationKind.HANDLER:

@@ -100,7 +100,7 @@ def submit_self_check(sheet: SelfCheck, *, actor: Actor, on: date) -> SelfCheck:
 def approve_self_check(sheet: SelfCheck, *, actor: Actor, on: date, on_paper: PaperApproval | None = None) -> SelfCheck:
     """Approve the self-check, which submits it and opens a follow-up for each unmet (否) answer."""
     sheet = _locked(sheet, actor, "approve_self_check")
-    paper = paper_approvals.required_of(actor, "approve_self_check", sheet, on_paper)
+    paper = paper_approvals.required_paper_approval(actor, "approve_self_check", sheet, on_paper)
     for row in sheet.answers.filter(reply=CheckReply.UNMET, status=""):
         row.store_as(actor, action="approve_self_check", status=FindingStatus.OPEN)
     # Clear the follow-up of answers that were unmet (否) only before the self-check was returned.
@@ -146,7 +146,7 @@ def report_remedy(
 
     Without a new `proof`, the earlier file is kept.
     """
-    row = _unmet(row, actor, "report_remedy")
+    row = _locked_remedy(row, actor, "report_remedy")
     row.check_lock(lock)
     require_past("improved_on", improved_on, on)
     if proof is not None:
@@ -162,7 +162,7 @@ def confirm_remedy(row: SelfCheckAnswer, *, actor: Actor) -> SelfCheckAnswer:
 
     Raises OwnReport if the actor reported it and a colleague must confirm it.
     """
-    row = _unmet(row, actor, "confirm_remedy")
+    row = _locked_remedy(row, actor, "confirm_remedy")
     if is_own_report(row, actor, timezone.localdate()):
         raise OwnReport
     return row.store_as(actor, action="confirm_remedy", status=FindingStatus.DONE)
@@ -177,13 +177,13 @@ def is_own_report(row: SelfCheckAnswer, actor: Actor, on: date) -> bool:
 def return_remedy(row: SelfCheckAnswer, *, reason: str, actor: Actor, on: date) -> SelfCheckAnswer:
     """Send a reported remedy back to the department (差戻し), even if it was already confirmed."""
     values = {"status": FindingStatus.OPEN, "return_reason": reason, "improved_on": None}
-    return _unmet(row, actor, "return_remedy").store_as(actor, action="return_remedy", reason=reason, **values)
+    return _locked_remedy(row, actor, "return_remedy").store_as(actor, action="return_remedy", reason=reason, **values)
 
 
 @transaction.atomic
 def move_remedy_due(row: SelfCheckAnswer, *, due_on: date, reason: str, actor: Actor, on: date) -> SelfCheckAnswer:
     """Change the deadline for remedying an unmet self-check item, and notify the department."""
-    row = _unmet(row, actor, "move_remedy_due")
+    row = _locked_remedy(row, actor, "move_remedy_due")
     if due_on < on:
         raise ValidationError({"due_on": "改善の期限は、本日以後の日にしてください。"})
     row.store_as(actor, action="move_remedy_due", reason=reason, due_on=due_on)
@@ -192,7 +192,7 @@ def move_remedy_due(row: SelfCheckAnswer, *, due_on: date, reason: str, actor: A
     return row
 
 
-def _unmet(row: SelfCheckAnswer, actor: Actor, action: str) -> SelfCheckAnswer:
+def _locked_remedy(row: SelfCheckAnswer, actor: Actor, action: str) -> SelfCheckAnswer:
     row = locked(row, actor, action)
     if row.sheet.status != CheckStatus.SUBMITTED:
         raise DomainError("この自己点検は、差し戻されています。課長の承認の後に操作してください。")

@@ -22,7 +22,7 @@ from nerima_core.web.filters import ChipFilter, YearParameter
 from nerima_core.web.linked_counts import DONE, NOT_APPLICABLE, SECTION, SHOWN, STATE_LABELS, state_cell
 from nerima_core.web.lists import ListView
 from nerima_core.web.service_views import ServiceFormView
-from oversight.safeguards.board.scopes import Scope, within_reach
+from oversight.safeguards.board.scopes import Scope, permitted_department_ids
 from oversight.safeguards.forms.base import CancelForm
 
 YEAR = YearParameter()
@@ -58,7 +58,7 @@ class YearMixin(PageMixin):
     @cached_property
     def scope(self) -> Scope:
         """The Scope of the sections that the user may see on this page, narrowed to `?section=` if given."""
-        only, named = within_reach(self.user, self.url_name), parse_pk(self.request.GET.get("section", ""))
+        only, named = permitted_department_ids(self.user, self.url_name), parse_pk(self.request.GET.get("section", ""))
         return Scope(self.year, self.today, only if named is None else {named} if only is None else {named} & only)
 
     @cached_property

@@ -27,9 +27,9 @@ from nerima_core.web.linked_counts import DONE, NOT_APPLICABLE, OPEN, OVERDUE, S
 from nerima_core.web.steps import StepLink
 from oversight.safeguards.board import evidence, papers
 from oversight.safeguards.board.deadlines import last_deadline
-from oversight.safeguards.board.report import draft
+from oversight.safeguards.board.report import draft_answers
 from oversight.safeguards.board.rows import Board, BoardRow, board_of
-from oversight.safeguards.board.scopes import within_reach
+from oversight.safeguards.board.scopes import permitted_department_ids
 from oversight.safeguards.board.steps import steps_of
 from oversight.safeguards.forms.plans import PlanForm, RemindForm
 from oversight.safeguards.models import Duty, SafeguardPlan
@@ -95,7 +95,7 @@ class BoardView(YearListView):
 
     @cached_property
     def visible(self) -> list[BoardRow]:
-        only = within_reach(self.user, self.url_name)
+        only = permitted_department_ids(self.user, self.url_name)
         return [row for row in self.board.rows if only is None or row.department.pk in only]
 
     def get_queryset(self) -> list[BoardRow]:
@@ -173,9 +173,13 @@ class DepartmentView(YearMixin, generic.TemplateView):
         row = next(one for one in board_of(self.year, self.today).rows if one.department == self.section)
         manager = (
             scope.plan.manager_title,
-            papers.manager(self.section, evidence.roster(scope).filter(kind="manager")),
+            papers.manager_names(self.section, evidence.roster(scope).filter(kind="manager")),
         )
-        context = {"row": row, "steps": steps_of(row, scope, self.user), "posts": [manager, *papers.posts(scope)]}
+        context = {
+            "row": row,
+            "steps": steps_of(row, scope, self.user),
+            "posts": [manager, *papers.municipality_posts(scope)],
+        }
         return super().get_context_data(**context, plan=scope.plan)
 
 
@@ -186,7 +190,9 @@ class ReportView(YearMixin, generic.TemplateView):
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         board = board_of(self.year, self.today)
-        return super().get_context_data(answers=draft(board), day=board.scope.day, late_note=board.scope.late_note)
+        return super().get_context_data(
+            answers=draft_answers(board), day=board.scope.day, late_note=board.scope.late_note
+        )
 
 
 class PaperView(YearMixin, generic.View):

@@ -93,7 +93,7 @@ class ReviewListView(YearListView):
 def view_logreview(request: Any, pk: int) -> HttpResponse:
     """Show a log review. Its incident is linked only for users who may open it."""
     review: Any = rules.find(_REVIEWS, request.user, "view_logreview", pk=pk)
-    incident = services.standing_incident(review)
+    incident = services.active_incident_of(review)
     is_open = review.has_open_anomaly
     actions = [
         "edit_log_review",

@@ -32,7 +32,7 @@ from nerima_core.web.routes import link_to
 from oversight.safeguards import attendance
 from oversight.safeguards.board import evidence
 from oversight.safeguards.board.evidence import Trainee
-from oversight.safeguards.board.scopes import within_reach
+from oversight.safeguards.board.scopes import permitted_department_ids
 from oversight.safeguards.forms import people as forms
 from oversight.safeguards.models import Course, CourseAttendance, Designation, DesignationKind
 from oversight.safeguards.services import courses, roster
@@ -125,7 +125,7 @@ class DesignateView(YearMixin, SafeguardFormView):
 
         The preview is shown again until its suspicious names and staff numbers are confirmed.
         """
-        is_asking, is_fresh = form.ask_about_names(), "file" in self.request.FILES
+        is_asking, is_fresh = form.add_confirmation_checkboxes(), "file" in self.request.FILES
         if not (is_fresh or is_asking):
             return super().form_valid(form)
         with errors_to_form(form), transaction.atomic():
@@ -134,7 +134,7 @@ class DesignateView(YearMixin, SafeguardFormView):
             transaction.set_rollback(True)
         if form.errors:
             return self.form_invalid(form)
-        form.keep_table()
+        form.store_previewed_rows()
         if not is_fresh:
             form.add_error("confirmed_names", "内容を確認して選択するか、修正したファイルを添付してください。")
         context = self.get_context_data(form=form, preview={"rows": rows, "notes": notes})
@@ -202,7 +202,7 @@ class TraineeListView(EvidenceListView):
 
     @cached_property
     def _may_cancel(self) -> set[int] | None:
-        return within_reach(self.user, "cancel_attendance")
+        return permitted_department_ids(self.user, "cancel_attendance")
 
     def _cancel_link(self, line: Trainee) -> SafeString:
         if not line.attendance or (self._may_cancel is not None and line.recorded_by not in self._may_cancel):

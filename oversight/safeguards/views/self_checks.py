@@ -22,7 +22,7 @@ from oversight.audits.forms.findings import MoveFindingDueForm
 from oversight.audits.independence import OwnReport
 from oversight.audits.models import FindingStatus
 from oversight.safeguards.board import evidence
-from oversight.safeguards.board.steps import known_facts
+from oversight.safeguards.board.steps import register_facts
 from oversight.safeguards.forms.self_checks import AnswerForm, RemedyForm
 from oversight.safeguards.models import CheckStatus, SelfCheck, SelfCheckAnswer
 from oversight.safeguards.services import self_checks as services
@@ -56,7 +56,7 @@ def view_selfcheck(request: Any, pk: int) -> HttpResponse:
     sheet: Any = rules.find(_SHEETS, request.user, "view_selfcheck", pk=pk)
     answers, is_open = list(sheet.answers.select_related("item")), sheet.plan.self_check and not sheet.plan.closed_on
     asked = [one.item.register for one in answers if sheet.status != CheckStatus.SUBMITTED]
-    known = known_facts(sheet, asked, request.user, timezone.localdate()) if asked else {}
+    known = register_facts(sheet, asked, request.user, timezone.localdate()) if asked else {}
     lines = [(place, one, known.get(one.item.register, ())) for place, one in enumerate(answers, start=1)]
     actions = ["answer_self_check", "submit_self_check", "approve_self_check", "return_self_check"]
     context = {
@@ -118,7 +118,7 @@ class AnswerView(SafeguardFormView):
         return "課長に承認を依頼しました。" if self._submits else "一時保存しました。"
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        known = known_facts(self.object, (one.item.register for one in self.answers), self.user, self.today)
+        known = register_facts(self.object, (one.item.register for one in self.answers), self.user, self.today)
         lines = [
             (*form.fields_of(one.item_id), self.earlier.get(one.item_id), known.get(one.item.register, ()))
             for one in self.answers

@@ -16,7 +16,7 @@ from registry.activities.consistency.rules import Inconsistency, Rule, all_rules
 from registry.activities.models import ActivityVersion
 
 
-class Leftovers(Rule):
+class LeftoverRowsRule(Rule):
     """A consistency rule that finds rows which continue after an activity that they refer to is abolished."""
 
     label, audited_in = "業務の廃止", "activities"
@@ -77,7 +77,7 @@ class DependentRow:
     departments: str
 
 
-def hanging_on(user: User, activity: int, day: date) -> list[DependentRow]:
+def visible_dependent_rows(user: User, activity: int, day: date) -> list[DependentRow]:
     """Return the rows that depend on the activity and have not ended by `day`, as far as the user may see them.
 
     The abolition page lists them.
@@ -91,16 +91,16 @@ def hanging_on(user: User, activity: int, day: date) -> list[DependentRow]:
     return list(lines.values())
 
 
-def concerned(version: ActivityVersion, on: date) -> list[Department]:
+def affected_departments(version: ActivityVersion, on: date) -> list[Department]:
     """Return the departments affected by abolishing the activity from `on`: its own, and those with dependent rows.
 
     The rows are read as of the day before, so that an undo also reaches a department that has since ended its record.
     """
-    rows = hung_on(version.activity_id, on)
+    rows = dependents_before_abolition(version.activity_id, on)
     return list(dict.fromkeys([version.department, *(one for rule, row in rows for one in rule.departments_of(row))]))
 
 
-def hung_on(activity: int, on: date) -> list[tuple[Leftovers, Model]]:
+def dependents_before_abolition(activity: int, on: date) -> list[tuple[LeftoverRowsRule, Model]]:
     """Return (rule, row) for every row, of any department, that depended on the activity before its abolition from
     `on`.
     """
@@ -108,5 +108,5 @@ def hung_on(activity: int, on: date) -> list[tuple[Leftovers, Model]]:
     return [(rule, row) for rule in _rules() for row in rule.read(rule.hanging_on([activity], day))]
 
 
-def _rules() -> list[Leftovers]:
-    return [rule for rule in all_rules().values() if isinstance(rule, Leftovers)]
+def _rules() -> list[LeftoverRowsRule]:
+    return [rule for rule in all_rules().values() if isinstance(rule, LeftoverRowsRule)]

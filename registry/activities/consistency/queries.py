@@ -9,7 +9,7 @@ from typing import Any
 from django.db.models import Exists, OuterRef, QuerySet
 
 from nerima_core.common import municipality
-from nerima_core.history.result_cache import Probes, ResultCache
+from nerima_core.history.result_cache import ExistenceCache, ResultCache
 from nerima_core.history.write_context import Actor
 from nerima_core.organization import features
 from nerima_core.organization import rules as permissions
@@ -21,7 +21,7 @@ from registry.activities.models import Dismissal
 
 OWN = "own"
 WATCHED = "watched"
-_SUSPECTS = Probes(room=USERS_A_DAY)
+_SUSPECTS = ExistenceCache(room=USERS_A_DAY)
 _APPLYING: ResultCache[list[Rule]] = ResultCache(room=USERS_A_DAY)
 _FOUND: ResultCache[list[Inconsistency]] = ResultCache(room=USERS_A_DAY)
 _SIFTED: ResultCache[Mapping[int, Sequence[Any]]] = ResultCache(room=USERS_A_DAY)
@@ -60,7 +60,7 @@ def of_departments(departments: Collection[int] | None, day: date, reader: Actor
 
     Mere warnings, about rows that have not taken effect, are left out.
     """
-    asked = [(rule, _owned(rule, departments, day)) for rule in _suspects(departments, day, {})]
+    asked = [(rule, _owned(rule, departments, day)) for rule in _rules_worth_running(departments, day, {})]
     return [one for one in find(asked, day, reader) if one.since is not None]
 
 
@@ -68,7 +68,7 @@ def _owned(rule: Rule, departments: Collection[int] | None, day: date) -> QueryS
     return _rows(rule, day) if departments is None else _rows(rule, day).filter(rule.model.owned_by(departments))
 
 
-def _suspects(departments: Collection[int] | None, day: date, trail: dict[int, Any]) -> list[Rule]:
+def _rules_worth_running(departments: Collection[int] | None, day: date, trail: dict[int, Any]) -> list[Rule]:
     """Return the rules that have candidate rows and so are worth running. Most find nothing on most days."""
     rules = [rule for rule in all_rules().values() if _is_on(rule)]
     if departments is not None:
@@ -124,7 +124,7 @@ def of_user(user: User, day: date, trail: dict[int, Any] | None = None) -> list[
 
     whose = day, permissions.reach(user), municipality.last_read()
     found = []
-    for rule in _suspects(departments, day, trail):
+    for rule in _rules_worth_running(departments, day, trail):
         if keys := frozenset(sift(rule)):
             found += _FOUND.get((rule, keys, whose), partial(read, rule), trail)
     return sorted(_with_dismissals(found), key=lambda one: one.since or day, reverse=True)

@@ -121,7 +121,7 @@ class Among(Shape):
         return self._dropped(rows, reading.entries(self.source, rows, [self.of]))
 
     def _dropped(self, rows: Sequence[Version], found: Sequence[Entries]) -> Iterator[Breach]:
-        had = self._had([version for entries in found for versions in entries for version in versions])
+        had = self._items_ever_listed([version for entries in found for versions in entries for version in versions])
         for row, entries in zip(rows, found, strict=True):
             own = [item for name in self.columns for item in _items(_text(row, name, getattr(row, name)))]
             present = " ".join(_text(its[-1], self.of, getattr(its[-1], self.of)) for its in entries)
@@ -136,7 +136,7 @@ class Among(Shape):
                         yield self._breach(row, dropped, versions[-1], max(since, row.valid_from))
                         break
 
-    def _had(self, versions: Sequence[Version]) -> dict[int, set[str]]:
+    def _items_ever_listed(self, versions: Sequence[Version]) -> dict[int, set[str]]:
         """Return a dict from version pk to every item that the version has listed since it was registered.
 
         Items that a correction (誤記の訂正) removed are read from the audit trail.
@@ -246,7 +246,7 @@ class Answer:
         return f"{_label(version, self.field)}{self.words}" if getattr(version, self.field) == self.value else ""
 
 
-class Beginning(Answer):
+class PrefixAnswer(Answer):
     """An answer that matches when the field's text starts with `value`."""
 
     @property
@@ -309,7 +309,7 @@ class Implies(Shape):
         denying = [row for row in rows if not getattr(row, self.field)]
         found: dict[Version, list[tuple[date, str, str]]] = defaultdict(list)
         for sign in self.signs:
-            for row, versions, key, name in self._speakers(sign, denying, reading):
+            for row, versions, key, name in self._entries_to_test(sign, denying, reading):
                 latest = max(row.valid_from, versions[-1].valid_from)
                 if (said := sign.said_by(versions[-1])) and self.since <= latest < (row.valid_to or date.max):
                     # A version that changed only other fields does not reset the start date.
@@ -321,7 +321,7 @@ class Implies(Shape):
             denial = f"しかし、{row._meta.verbose_name}では、{_label(row, self.field)}を「{self.yes}」としていません。"
             yield Breach(row, "".join([*dict.fromkeys(sentences)][:3]) + denial, sorted(facts), min(days))
 
-    def _speakers(
+    def _entries_to_test(
         self, sign: Answer, rows: Sequence[Version], reading: RegisterSnapshot
     ) -> Iterator[tuple[Version, list[Version], str, str]]:
         """Yield (row, versions, key, name) for each entry that may give the answer `sign`: a related one, or the row

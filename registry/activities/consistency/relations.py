@@ -13,7 +13,15 @@ from django.utils import timezone
 from nerima_core.common.municipality import localize
 from nerima_core.organization import features
 from registry.activities.consistency.relation_types import Breach, Shape
-from registry.activities.consistency.rules import CHANGE, Inconsistency, Remedy, Rule, all_rules, lasts, remedy
+from registry.activities.consistency.rules import (
+    CHANGE,
+    Inconsistency,
+    Remedy,
+    Rule,
+    all_rules,
+    is_in_force_on_or_after,
+    remedy,
+)
 from registry.activities.consistency.sources import RegisterSnapshot, Version
 from registry.filing.plan_changes.change_menu import plan_url
 from registry.filing.plan_changes.services import SUBMIT
@@ -59,7 +67,7 @@ class Relation(Rule):
         """Fill in the inconsistency's remedies and other register-specific details. Does nothing by default."""
 
     def may_apply(self, row: Version, day: date) -> bool:
-        return lasts(row, day) and self.shape.may_apply(row)
+        return is_in_force_on_or_after(row, day) and self.shape.may_apply(row)
 
     def rows(self, day: date) -> QuerySet:
         return self.subjects(day).filter(self.shape.suspects(day))
@@ -146,7 +154,7 @@ class FiledRelation(Relation):
         if row.is_migrated and row.entered_at:
             misfit.is_inherited = breach.since < timezone.localdate(row.entered_at)
         if breach.is_early:
-            misfit.remedies = [*moving(row), remedy("効力発生日を訂正", register.correct_day, row)]
+            misfit.remedies = [*move_date_remedies(row), remedy("効力発生日を訂正", register.correct_day, row)]
         elif row.is_being_changed:
             misfit.words += f"{register.noun}の変更が手続中です。"
             misfit.waits_for = CHANGE
@@ -157,25 +165,27 @@ class FiledRelation(Relation):
             ]
 
 
-def moving(row: Version) -> list[Remedy]:
+def move_date_remedies(row: Version) -> list[Remedy]:
     """Return a list with the "move the date" (日付の変更) remedy if the version has not begun yet, else `[]`."""
     is_coming = row.valid_from > timezone.localdate()
     return [Remedy("日付を変更", SUBMIT, row, plan_url(Plan(row, row.valid_from)))] if is_coming else []
 
 
-class Foreseen(NamedTuple):
+class PredictedInconsistency(NamedTuple):
     """An inconsistency that accepting a filing would cause: the entry's kind and name, and the message."""
 
     title: str
     words: str
 
 
-def foreseen(pending: Sequence[Version], day: date) -> list[Foreseen]:
+def foreseen(pending: Sequence[Version], day: date) -> list[PredictedInconsistency]:
     """Return the inconsistencies that accepting the pending versions on `day` would cause, for
     registry/_foreseen.html.
     """
     reading = RegisterSnapshot(day, [one for one in pending if one.valid_from is None])
     rules = [one for one in all_rules().values() if isinstance(one, Relation)]
     asked = [rule for rule in rules if features.is_on(f"view_{rule.model._meta.model_name}")]
-    found = (Foreseen(rule.title_of(one.row), one.words) for rule in asked for one in rule.foreseen(reading))
+    found = (
+        PredictedInconsistency(rule.title_of(one.row), one.words) for rule in asked for one in rule.foreseen(reading)
+    )
     return list(dict.fromkeys(found))

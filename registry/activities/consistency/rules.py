@@ -32,7 +32,7 @@ def remedy(label: str, action: str, row: Any, *before: Any, query: str = "") -> 
     return Remedy(label, action, row, reverse(action, args=[*before, row.pk]) + query)
 
 
-def lasts(version: Any, day: date) -> bool:
+def is_in_force_on_or_after(version: Any, day: date) -> bool:
     """Return whether a version is in force on `day` or later."""
     return version.valid_from is not None and (version.valid_to or date.max) > day
 

@@ -28,7 +28,7 @@ class InconsistencyTask(NamedTuple):
     row: Model | None = None  # the inconsistent entry, if the task is about only one
 
 
-class Misfits(TaskSource):
+class InconsistencyTasks(TaskSource):
     """The task source for the inconsistencies that the user's departments, or the user as office staff,
     must resolve.
     """
@@ -60,7 +60,7 @@ class Misfits(TaskSource):
             else InconsistencyTask(mine, _summary(its, mine))
             for (mine, url), its in together.items()
         ]
-        return sorted(lines, key=_place)
+        return sorted(lines, key=_sort_key)
 
     def is_pressing(self, item: InconsistencyTask) -> bool:
         return item.is_own
@@ -75,7 +75,7 @@ class Misfits(TaskSource):
         return task.url.partition("&task=")[0]
 
 
-class WatchedMisfits(Misfits):
+class WatchedInconsistencyTasks(InconsistencyTasks):
     """The task source through which the privacy office watches the inconsistencies that departments must resolve."""
 
     code, title, roles = "watched_misfits", "所管課が対応する台帳の点検", [Role.OFFICE]
@@ -87,7 +87,7 @@ class WatchedMisfits(Misfits):
         return not item.is_own
 
 
-def _place(line: InconsistencyTask) -> tuple[bool, bool, date]:
+def _sort_key(line: InconsistencyTask) -> tuple[bool, bool, date]:
     """Return a sort key that puts the undated summary and legal duties first, so they are not cut off, then by day."""
     task = line.task
     return bool(task.day), task.priority is not Priority.PROMPT, task.day or date.max
@@ -140,7 +140,7 @@ def _due(misfit: Inconsistency) -> date:
     since = cast(date, misfit.since)  # only a mere warning has none, and that is not a task
     if misfit.rule.is_deadline or misfit.rule.is_foreseen:
         return since - timedelta(days=1)
-    return since + timedelta(days=Misfits.assumed_days)
+    return since + timedelta(days=InconsistencyTasks.assumed_days)
 
 
 def _summary(misfits: Sequence[Inconsistency], is_own: bool) -> Task:

@@ -35,7 +35,7 @@ class CauseFilter(ParameterFilter):
         return "原因が同じもの"
 
 
-class MisfitListView(ListView):
+class InconsistencyListView(ListView):
     template_name = "registry/misfit_list.html"
     title = "台帳の点検"
     caption = "現在の状況に合わなくなった記録の一覧。新しい発生日の順。"
@@ -78,7 +78,7 @@ class DismissForm(ReasonForm):
     fact = forms.CharField(label="点検した内容", widget=forms.HiddenInput, required=False)
 
 
-class MisfitFormView(ServiceFormView):
+class InconsistencyFormView(ServiceFormView):
     """The base view for a form about the inconsistency that the URL's rule finds in a row."""
 
     template_name = "registry/misfit.html"
@@ -109,7 +109,7 @@ class MisfitFormView(ServiceFormView):
         return {"words": self.misfit.words if self.misfit else services.NO_MISFIT}
 
 
-class DismissMisfitView(MisfitFormView):
+class DismissInconsistencyView(InconsistencyFormView):
     form_class = DismissForm
     service = services.dismiss_misfit
     submit_label = "対応不要とする"
@@ -120,7 +120,7 @@ class DismissMisfitView(MisfitFormView):
         return {"fact": self.misfit.key[-1]} if self.misfit else {}
 
 
-class UndoDismissalView(MisfitFormView):
+class UndoDismissalView(InconsistencyFormView):
     form_class = ReasonForm
     service = services.undo_dismissal
     submit_label = "対応不要の取消し"
@@ -130,7 +130,7 @@ class UndoDismissalView(MisfitFormView):
 
 urlpatterns = in_menu(
     "misfit_list",
-    path("", MisfitListView.as_view(), name="misfit_list"),
-    path("<slug:rule>/<int:pk>/dismiss/", DismissMisfitView.as_view(), name="dismiss_misfit"),
+    path("", InconsistencyListView.as_view(), name="misfit_list"),
+    path("<slug:rule>/<int:pk>/dismiss/", DismissInconsistencyView.as_view(), name="dismiss_misfit"),
     path("<slug:rule>/<int:pk>/undo-dismissal/", UndoDismissalView.as_view(), name="undo_dismissal"),
 )

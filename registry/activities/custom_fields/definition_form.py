@@ -43,7 +43,7 @@ class CustomFieldForm(forms.ModelForm):
             self._prepare_edit()
         else:
             del self.fields["is_retired"]
-        boxes = [_box_name(option) for option in self.instance.options]
+        boxes = [_option_field_name(option) for option in self.instance.options]
         self.order_fields(["register", "label", "kind", "hint", "options", *boxes, "retired_options", "new_options"])
 
     def _prepare_edit(self) -> None:
@@ -59,7 +59,7 @@ class CustomFieldForm(forms.ModelForm):
             self.fields["is_public"].help_text += f"選択すると、入力済みの値{self.count_to_publish:,}件が公表されます。"
         for number, option in enumerate(field.options, 1):
             box = forms.CharField(label=f"選択肢{number}", max_length=LONGEST_LABEL, initial=option["label"])
-            self.fields[_box_name(option)] = box
+            self.fields[_option_field_name(option)] = box
         if field.options:
             self.fields["options"] = forms.CharField(label="現在の選択肢", disabled=True, required=False)
             self.initial["options"] = OptionsField.in_words(field.options)
@@ -75,7 +75,7 @@ class CustomFieldForm(forms.ModelForm):
     def clean_register(self) -> str:
         register: str = self.cleaned_data["register"]
         if not self.instance.pk:
-            services.check_room(register)
+            services.check_field_limit(register)
         return register
 
     def clean_label(self) -> str:
@@ -103,7 +103,9 @@ class CustomFieldForm(forms.ModelForm):
         retired = self.cleaned_data.get("retired_options", [])
         return [
             Option(
-                code=option["code"], label=self.cleaned_data[_box_name(option)], is_retired=option["code"] in retired
+                code=option["code"],
+                label=self.cleaned_data[_option_field_name(option)],
+                is_retired=option["code"] in retired,
             )
             for option in self.instance.options
         ]
@@ -123,5 +125,5 @@ class CustomFieldForm(forms.ModelForm):
         )
 
 
-def _box_name(option: Option) -> str:
+def _option_field_name(option: Option) -> str:
     return f"option_{option['code']}"

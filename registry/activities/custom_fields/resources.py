@@ -9,7 +9,7 @@ from nerima_core.common.values import listed
 from nerima_core.exchange.cells import Choice, CustomChoices, Text, UnknownValueError, plain
 from nerima_core.exchange.columns import Column
 from nerima_core.exchange.drafts import Draft
-from nerima_core.exchange.importing.cell_cleanup import words_to_choose
+from nerima_core.exchange.importing.cell_cleanup import distinct_choices
 from nerima_core.exchange.lives import Entry, Life
 from nerima_core.exchange.versioned import VersionedResource
 from nerima_core.history.write_context import Actor
@@ -40,9 +40,9 @@ class CustomColumn(Column):
             if isinstance(self.widget, CustomChoices):
                 advice += "複数に当たる場合は、「値の対応」で指定してください。"
             raise ValueError(f"{error}。{advice}") from error
-        self._refuse_retired(instance)
+        self._reject_retired_choices(instance)
 
-    def _refuse_retired(self, draft: Draft) -> None:
+    def _reject_retired_choices(self, draft: Draft) -> None:
         """Raise ValueError if the imported row newly selects a retired choice.
 
         An entry may keep a retired choice that it has today, or in a future version.
@@ -121,7 +121,7 @@ class CustomFieldsResource(VersionedResource):
     def add_custom_column(self, heading: str, kind: str, cells: Iterable[str], *, actor: Actor, reason: str) -> str:
         choices = []
         if kind != CustomField.Kind.TEXT:
-            choices = words_to_choose(cells, is_multiple=kind == CustomField.Kind.MULTIPLE)
+            choices = distinct_choices(cells, is_multiple=kind == CustomField.Kind.MULTIPLE)
         label = " ".join(heading.replace("\n", "").split())
         services.create_custom_field(
             register=self.model.REGISTER, label=label, kind=kind, choices=choices, actor=actor, reason=reason

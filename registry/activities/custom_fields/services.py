@@ -39,7 +39,7 @@ def create_custom_field(
     rules.require_action(actor, ACTION)
     position = CustomField.objects.aggregate(last=Max("position", default=0))["last"] + 1
     field = CustomField(register=register, label=label, kind=kind, position=position, options=with_options([], choices))
-    check_room(register)
+    check_field_limit(register)
     check_label(label, register)
     check_options(field.options, kind)
     return field.store_as(actor, action=ACTION, reason=reason, **flags)
@@ -56,7 +56,7 @@ def with_options(options: Sequence[Option], labels: Iterable[str]) -> list[Optio
     return found
 
 
-def check_room(register: str) -> None:
+def check_field_limit(register: str) -> None:
     """Raise ValidationError if the register already has the maximum number of custom fields.
 
     Retired fields count, because they are exported too.

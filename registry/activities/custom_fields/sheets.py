@@ -10,7 +10,7 @@ from nerima_core.printing.cells import Filler, PrintedRow
 from registry.activities.custom_fields.values import INTERNAL_MARK
 from registry.activities.models import CustomField, FiledVersion
 from registry.activities.models.custom_fields import Values, defined_fields
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 KEY = "custom"  # the key of the custom fields in a sheet's values
 
@@ -29,7 +29,7 @@ def boxes(fields: Iterable[CustomField], values: Values) -> list[CustomBox]:
     return [CustomBox(field.name, field.label, field.text_in(values), field.is_public) for field in printed]
 
 
-def marked(box: CustomBox) -> CustomBox:
+def with_internal_mark(box: CustomBox) -> CustomBox:
     """Return the printed custom field with "internal use" (庁内用) added to its label, unless it is public."""
     if box.is_public:
         return box
@@ -73,7 +73,7 @@ def _printed_fields(versions: Sequence[FiledVersion]) -> dict[int, list[CustomFi
     register = versions[0].REGISTER
     if not getattr(versions[0], "has_custom_fields", True):  # annotated by `registry.activities.sheets.printable`
         return {version.pk: [] for version in versions}
-    registered = [version for version in versions if version.status == ActivityStatus.REGISTERED]
+    registered = [version for version in versions if version.status == FilingStatus.REGISTERED]
     is_timed = bool(registered) and hasattr(registered[0], "registered_at")
     if not is_timed and not (registered and defined_fields(register)):
         return {version.pk: defined_fields(register) for version in versions}

@@ -28,9 +28,9 @@ def announce_outdated_entries(request: HttpRequest, written: Sequence[Model]) ->
         rows = [row for row in saved if any(type(row) in source.saved_in for source in sources)]
         if not any(cause.subject in (None, row.pk) for row in rows):
             continue
-        words = f"{cause.title}により、{queries.counted(entries)}の記載が変更後の内容と異なります。"
+        words = f"{cause.title}により、{queries.count_summary(entries)}の記載が変更後の内容と異なります。"
         if rules.may(request.user, services.UPDATE):
             messages.info(request, f"{words}「変更の一括反映」で、まとめて反映できます。")
         else:
             messages.info(request, words + localize("情報公開課が、まとめて反映します。"))
-            services.tell_office(cause, entries)
+            services.notify_office(cause, entries)

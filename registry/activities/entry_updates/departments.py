@@ -15,7 +15,7 @@ from registry.activities.entry_updates.sources import Cause, CopiedFactSource, O
 from registry.activities.models import ActivityVersion
 from registry.activities.moving import move_activity, with_division
 from registry.activities.transfers.undo_log import UndoLog
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 
 def cause_of(since: date | None) -> Cause:
@@ -106,7 +106,7 @@ class Units:
         return with_name(unit.head_title, former, unit.parent.name)
 
 
-def is_written_for(text: str, unit: Department, name: str, ward: str = "") -> bool:
+def matches_current_name(text: str, unit: Department, name: str, ward: str = "") -> bool:
     """Return whether `text` is `name`, alone or prefixed with the current names of the units above `unit`.
 
     `text` may also begin with `ward`, the municipality's name.
@@ -133,7 +133,7 @@ class HeadTitles(CopiedFactSource):
     def outdated(self, held: Row, day: date) -> Iterator[Outdated]:
         unit = self.units.present[held.department_id]
         title = self.units.title(unit)
-        if not title or is_written_for(held.responsible, unit, title):
+        if not title or matches_current_name(held.responsible, unit, title):
             return
         if cause := self.units.cause(held.responsible, unit.pk, day, self.units.titles):
             bare = {name_key(row.head_title) for pk, _ in self.units.line(unit.pk, day) for row in self.units.trail[pk]}
@@ -147,12 +147,12 @@ class HeadTitles(CopiedFactSource):
             log.change(version, **values)
             return
         ending = {"valid_to": None, "abolished_on": None, "abolition_reason": ""}
-        followers = list(version.replaced_by.exclude(status=ActivityStatus.WITHDRAWN).values_list("pk", flat=True))
+        followers = list(version.replaced_by.exclude(status=FilingStatus.WITHDRAWN).values_list("pk", flat=True))
         moved = move_activity(
             version, version.department, on=log.on, actor=log.write.actor, reason=log.write.reason,
             action=log.write.action, responsible=str(values["responsible"]),
         )  # fmt: skip
         log.created(ActivityVersion.objects.get(pk=version.pk), **{name: getattr(version, name) for name in ending})
-        log.created(moved, status=ActivityStatus.WITHDRAWN, valid_from=None, **ending)
+        log.created(moved, status=FilingStatus.WITHDRAWN, valid_from=None, **ending)
         for follower in ActivityVersion.objects.filter(pk__in=followers):
             log.created(follower, replaces_id=version.pk)

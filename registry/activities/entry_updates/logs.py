@@ -6,7 +6,7 @@ from hashlib import sha256
 from typing import Any
 
 from registry.activities.entry_updates.sources import SOURCES, CopiedFactSource, copied_fields
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 Logged = Mapping[str, Any]  # one entry's record in `EntryUpdate.undo_log`
 
@@ -19,7 +19,7 @@ def source_of(entry: Logged) -> type[CopiedFactSource]:
     return next(source for source in SOURCES if source.register.identity == entry["register"])
 
 
-def states(logged: Sequence[Logged]) -> list[str]:
+def state_digests(logged: Sequence[Logged]) -> list[str]:
     """Return for each entry a digest of all that an undo relies on, with one query for each register."""
     versions: dict[tuple[str, int], list[object]] = defaultdict(list)
     for source in {source_of(entry) for entry in logged}:
@@ -28,7 +28,7 @@ def states(logged: Sequence[Logged]) -> list[str]:
         rows = register.model.objects.filter(**{f"{register.identity}__in": keys}).order_by("pk")
         columns = ["pk", "status", "valid_from", "valid_to", source.owner_column, "replaces"]
         columns += copied_fields(register.model)
-        for identity, *values in rows.exclude(status=ActivityStatus.WITHDRAWN).values_list(register.identity, *columns):
+        for identity, *values in rows.exclude(status=FilingStatus.WITHDRAWN).values_list(register.identity, *columns):
             versions[register.identity, identity].append(list(map(str, values)))
     return [sha256(repr(versions[entry["register"], entry["identity"]]).encode()).hexdigest() for entry in logged]
 

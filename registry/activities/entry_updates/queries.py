@@ -39,20 +39,20 @@ def _read(source: type[CopiedFactSource], today: date, trail: Trail) -> Found:
 
 def waiting(today: date, trail: Trail | None = None) -> Found:
     """Return the outdated entries, by cause, that the office has neither scheduled for an update nor dismissed."""
-    return _without(outdated(today, trail=trail), scheduled=True)
+    return _exclude_decided(outdated(today, trail=trail), scheduled=True)
 
 
-def taken_care_of(today: date, sources: Iterable[type[CopiedFactSource]]) -> set[int]:
+def ids_covered_by_updates(today: date, sources: Iterable[type[CopiedFactSource]]) -> set[int]:
     """Return the IDs of the entries that `sources` find outdated by today and that the office has not dismissed.
 
     They are covered by the entry update's task or by a scheduled update, so they need no task of their own.
     """
-    found = _without(outdated(today, sources), scheduled=False)
+    found = _exclude_decided(outdated(today, sources), scheduled=False)
     current = [entries for cause, entries in found.items() if (cause.since or today) <= today]
     return {entry.identity for entries in current for entry in entries}
 
 
-def _without(found: Found, *, scheduled: bool) -> Found:
+def _exclude_decided(found: Found, *, scheduled: bool) -> Found:
     if not found:
         return found
     updates = EntryUpdate.objects.filter(Q(completed_on=None) | ~Q(kept=[]), is_undone=False)
@@ -65,12 +65,12 @@ def _without(found: Found, *, scheduled: bool) -> Found:
     return {cause: entries for cause, entries in left.items() if entries}
 
 
-def of_cause(found: Found, key: str) -> tuple[Cause | None, list[OutdatedEntry]]:
+def find_cause(found: Found, key: str) -> tuple[Cause | None, list[OutdatedEntry]]:
     """Return the cause with this key and its entries, or `(None, [])` if `found` has no such cause."""
     return next(((cause, entries) for cause, entries in found.items() if cause.key == key), (None, []))
 
 
-def counted(entries: Iterable[OutdatedEntry]) -> str:
+def count_summary(entries: Iterable[OutdatedEntry]) -> str:
     """Return the number of entries in each register as text, such as 「業務3件、個人情報ファイル20件」."""
     nouns = [entry.source.register.noun for entry in entries]
     return "、".join(f"{noun}{nouns.count(noun):,}件" for noun in dict.fromkeys(nouns))

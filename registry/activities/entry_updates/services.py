@@ -79,7 +79,7 @@ def check(cause: str, keys: Collection[str], on: date) -> tuple[Cause, list[Outd
     Raises StalePage if the cause or an entry is no longer pending, and ValidationError if nothing is selected or `on`
     is before the change.
     """
-    found, entries = queries.of_cause(queries.waiting(timezone.localdate()), cause)
+    found, entries = queries.find_cause(queries.waiting(timezone.localdate()), cause)
     if found is None or not {one.key for one in entries}.issuperset(keys):
         raise StalePage
     if not keys:
@@ -125,12 +125,12 @@ def record_undo(update: EntryUpdate, *, reason: str, actor: Actor) -> EntryUpdat
     rules.require_action(actor, UNDO)
     update = EntryUpdate.objects.select_for_update().get(pk=update.pk)
     logs.lock((logs.source_of(entry), entry["identity"]) for entry in update.entries)
-    returning, _ = undoable(update)
+    returning, _ = partition_for_undo(update)
     steps.plan_undo(update, returning, WriteContext(actor, UNDO, reason))
     return update
 
 
-def undoable(update: EntryUpdate) -> tuple[list[Logged], list[Logged]]:
+def partition_for_undo(update: EntryUpdate) -> tuple[list[Logged], list[Logged]]:
     """Return the logged entries that an undo would restore, and those that it would skip because they have changed
     since.
 
@@ -141,7 +141,7 @@ def undoable(update: EntryUpdate) -> tuple[list[Logged], list[Logged]]:
     written = [one for one in update.entries if one["writes"]]
     returning: list[Logged] = []
     staying: list[Logged] = []
-    for entry, state in zip(written, logs.states(written), strict=True):
+    for entry, state in zip(written, logs.state_digests(written), strict=True):
         (returning if entry["state"] == state else staying).append(entry)
     if update.completed_on and not (returning or update.kept):
         changed = f"{named(one['name'] for one in staying)}は、反映の後に変更されています。" if staying else ""
@@ -149,12 +149,12 @@ def undoable(update: EntryUpdate) -> tuple[list[Logged], list[Logged]]:
     return returning, staying
 
 
-def tell_office(cause: Cause, entries: Sequence[OutdatedEntry]) -> None:
+def notify_office(cause: Cause, entries: Sequence[OutdatedEntry]) -> None:
     """Notify each member of the office, once, that a change saved by somebody else has outdated these entries.
 
     The task sends no notice of its own, so that an upgrade sends none either.
     """
-    text = f"{cause.title}を、{queries.counted(entries)}に反映してください。"
+    text = f"{cause.title}を、{queries.count_summary(entries)}に反映してください。"
     for user in holders([Role.OFFICE], timezone.localdate()):
         if not Notice.objects.filter(user=user, url=cause.url, text=text).exists():
             tell(user, text, cause.url)

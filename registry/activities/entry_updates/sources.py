@@ -15,7 +15,7 @@ from nerima_core.history.models import TrackedModel
 from nerima_core.history.write_context import WriteContext
 from registry.activities.transfers.undo_log import UndoLog
 from registry.filing.procedure.register_interface import Register
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 from registry.filing.timeline import Timeline
 
 SOURCES: list[type[CopiedFactSource]] = []
@@ -153,7 +153,7 @@ class CopiedFactSource:
         Requests for abolition (廃止) are left out, because they have no text of their own.
         """
         lasting = self.register.model.objects.filter(Q(valid_to=None) | Q(valid_to__gt=today), ends_on=None)
-        rows: QuerySet = lasting.exclude(status=ActivityStatus.WITHDRAWN)
+        rows: QuerySet = lasting.exclude(status=FilingStatus.WITHDRAWN)
         return rows
 
     def text(self, cause: Cause, held: Row, name: str, new: str) -> Outdated:
@@ -183,7 +183,7 @@ class CopiedFactSource:
                 self._add(found, Row(**values), days)
         return {cause: list(entries.values()) for cause, entries in found.items()}
 
-    def ended_versions(
+    def ended_version_values(
         self, entry: OutdatedEntry, cause: str, since: date, today: date
     ) -> dict[int, dict[str, object]]:
         """Return the new values of the versions that a change has ended after `since`, which `entries` leaves out."""

@@ -42,7 +42,7 @@ def write_entries(update: EntryUpdate, write: WriteContext, progress: Progress) 
 
 def _write_remaining(update: EntryUpdate, write: WriteContext, progress: Progress) -> None:
     chosen = set(update.chosen)
-    _, outdated = queries.of_cause(queries.outdated(timezone.localdate()), update.cause)
+    _, outdated = queries.find_cause(queries.outdated(timezone.localdate()), update.cause)
     entries = [entry for entry in outdated if entry.key in chosen]
     sources = {source: source() for source in {entry.source for entry in entries}}
     done = update.steps.count()
@@ -70,7 +70,7 @@ def _write_entry(update: EntryUpdate, source: CopiedFactSource, planned: Outdate
     """
     register = source.register.identity
     logs.lock([(planned.source, planned.identity)])
-    _, found = queries.of_cause(source.entries(timezone.localdate(), planned.identity), update.cause)
+    _, found = queries.find_cause(source.entries(timezone.localdate(), planned.identity), update.cause)
     entry = next((entry for entry in found if entry.key == planned.key), None)
     if entry is None or update.steps.filter(register=register, identity=entry.identity).exists():
         return
@@ -82,7 +82,7 @@ def _write_entry(update: EntryUpdate, source: CopiedFactSource, planned: Outdate
         ordered_on=timezone.localdate(order.history_date),
         ordered_by=order.actor_name,
     )
-    ended = source.ended_versions(entry, update.cause, update.on, timezone.localdate())
+    ended = source.ended_version_values(entry, update.cause, update.on, timezone.localdate())
     with source.publishing(entry.identity, write):
         for pk, values in (ended | entry.versions).items():
             if values:
@@ -94,7 +94,7 @@ def _write_entry(update: EntryUpdate, source: CopiedFactSource, planned: Outdate
         "register": register,
         "writes": log.entries,
     }
-    logged["state"] = logs.states([logged])[0]
+    logged["state"] = logs.state_digests([logged])[0]
     update.steps.create(register=register, identity=entry.identity, undo_log=logged, is_done=True)
 
 
@@ -143,7 +143,7 @@ def _reverse_entry(step: EntryUpdateStep, write: WriteContext) -> None:
         return
     source = logs.source_of(step.undo_log)
     logs.lock([(source, step.identity)])
-    if logs.states([step.undo_log]) != [step.undo_log["state"]]:
+    if logs.state_digests([step.undo_log]) != [step.undo_log["state"]]:
         raise UndoBlocked(CHANGED_SINCE)
     with source.publishing(step.identity, write):
         undo_log.reverse(step.undo_log["writes"], write)

@@ -36,7 +36,7 @@ class OutdatedCopies(TaskSource):
 
     def task(self, row: Item) -> Task:
         cause, entries = row
-        detail = f"{queries.counted(entries)}が、変更前の記載のままです。"
+        detail = f"{queries.count_summary(entries)}が、変更前の記載のままです。"
         since = cause.since or _saved_on(entries)
         target = self._target(cause.since) if cause.since else None
         return Task(cause.title, cause.url, detail, ("submitted", "未反映"), since=since, target=target)

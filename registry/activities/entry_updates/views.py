@@ -27,14 +27,14 @@ from registry.filing.procedure.forms import UndoForm
 from registry.filing.procedure.undo_effects import UndoBlocked, named
 
 AT_ONCE = 10  # above this many entries, a background job writes them
-MOST = 4000  # entries on one page, within DATA_UPLOAD_MAX_NUMBER_FIELDS; the rest remain a task
+MAX_ENTRIES_PER_PAGE = 4000  # entries on one page, within DATA_UPLOAD_MAX_NUMBER_FIELDS; the rest remain a task
 RECENT = timedelta(days=31)  # for an older change the date defaults to today, so that past versions stay unchanged
 
 
 @require_safe
 def entry_update_list(request: SignedInRequest) -> HttpResponse:
     """List the changes that have yet to be applied, and the recorded entry updates, newest first."""
-    waiting = [(cause, queries.counted(its)) for cause, its in queries.waiting(timezone.localdate()).items()]
+    waiting = [(cause, queries.count_summary(its)) for cause, its in queries.waiting(timezone.localdate()).items()]
     updates = EntryUpdate.objects.prefetch_related("steps").order_by("-pk")
     return render(request, "registry/entry_update_list.html", {"waiting": waiting, "updates": updates})
 
@@ -81,11 +81,11 @@ class UpdateEntriesView(StepView):
     @cached_property
     def found(self) -> tuple[Cause | None, list[OutdatedEntry]]:
         waiting = queries.waiting(self.today)
-        return queries.of_cause(waiting, self.request.GET.get("cause") or next((one.key for one in waiting), ""))
+        return queries.find_cause(waiting, self.request.GET.get("cause") or next((one.key for one in waiting), ""))
 
     @property
     def entries(self) -> list[OutdatedEntry]:
-        return self.found[1][:MOST]
+        return self.found[1][:MAX_ENTRIES_PER_PAGE]
 
     @property
     def title(self) -> str:
@@ -118,7 +118,7 @@ class UpdateEntriesView(StepView):
         units = Department.objects.select_related("parent").in_bulk({one.department for one in self.entries})
         return {
             "cause": self.found[0],
-            "counted": queries.counted(self.entries),
+            "counted": queries.count_summary(self.entries),
             "lines": Counter(line for one in self.entries for line in one.lines).most_common(),
             "rows": [(one, units[one.department], one.key in ticked) for one in self.entries],
         }
@@ -134,7 +134,7 @@ class UndoEntryUpdateView(StepView):
 
     def get_explanation(self) -> str:
         try:
-            returning, staying = services.undoable(self.object)
+            returning, staying = services.partition_for_undo(self.object)
         except UndoBlocked as obstacle:
             return str(obstacle)
         words = f"{self.object}を取り消し、要対応に戻します。"
@@ -146,7 +146,7 @@ class UndoEntryUpdateView(StepView):
 
     def perform(self, form: UndoForm) -> EntryUpdate | Job:
         reason = form.cleaned_data["reason"]
-        if not self.object.is_being_undone and len(services.undoable(self.object)[0]) <= AT_ONCE:
+        if not self.object.is_being_undone and len(services.partition_for_undo(self.object)[0]) <= AT_ONCE:
             return services.undo_entry_update(self.object, reason=reason, actor=self.user)
         return jobs.start_undo(self.object, reason=reason, actor=self.user)
 

@@ -23,7 +23,7 @@ from nerima_core.organization.scoping import DepartmentScoped
 from registry.activities.kinds import ItemKind
 from registry.activities.models.custom_fields import CustomField, CustomValuesField
 from registry.filing.procedure.base_model import RegisterVersion
-from registry.filing.states import UNDECIDED, ActivityStatus
+from registry.filing.states import UNDECIDED, FilingStatus
 
 OTHER_NUMBER = "この業務の業務登録番号は %s です。登録した番号は変更できません。"
 
@@ -51,12 +51,12 @@ class FiledVersion(RegisterVersion):
             *VersionModel.Meta.constraints,
             models.CheckConstraint(
                 name="%(class)s_registered_has_start",
-                condition=~Q(status=ActivityStatus.REGISTERED) | Q(valid_from__isnull=False),
+                condition=~Q(status=FilingStatus.REGISTERED) | Q(valid_from__isnull=False),
                 violation_error_message="登録には、効力発生日が必要です。",
             ),
             models.CheckConstraint(
                 name="%(class)s_withdrawn_never_was",
-                condition=~Q(status=ActivityStatus.WITHDRAWN) | Q(valid_from__isnull=True),
+                condition=~Q(status=FilingStatus.WITHDRAWN) | Q(valid_from__isnull=True),
                 violation_error_message="取り下げた登録には、効力発生日を設定できません。",
             ),
         ]
@@ -78,9 +78,9 @@ class FiledVersion(RegisterVersion):
 
     def state_on(self, day: date) -> tuple[str, str]:
         """状態: a code for the look (template tag state_chip) and its words."""
-        if self.status == ActivityStatus.DRAFT and self.return_reason:
+        if self.status == FilingStatus.DRAFT and self.return_reason:
             return "returned", "差戻し"
-        if self.status != ActivityStatus.REGISTERED:
+        if self.status != FilingStatus.REGISTERED:
             return self.status, self.get_status_display()
         if self.in_force(day):
             return "in_force", "有効"
@@ -119,7 +119,7 @@ class Activity(DepartmentScoped, TrackedModel):
     @classmethod
     def shared_with(cls, departments: Iterable[int]) -> Q:
         """Registered businesses are open to all staff."""
-        return Q(pk__in=ActivityVersion.objects.filter(status=ActivityStatus.REGISTERED).values("activity"))
+        return Q(pk__in=ActivityVersion.objects.filter(status=FilingStatus.REGISTERED).values("activity"))
 
 
 class ActivityVersionQuerySet(VersionQuerySet):
@@ -129,8 +129,8 @@ class ActivityVersionQuerySet(VersionQuerySet):
         """One version a business, the one a list shows: in force or last in force, else the undecided one."""
         newer = ActivityVersion.objects.filter(activity=models.OuterRef("activity")).order_by(
             models.Case(
-                models.When(status=ActivityStatus.REGISTERED, then=0),
-                models.When(status=ActivityStatus.WITHDRAWN, then=2),
+                models.When(status=FilingStatus.REGISTERED, then=0),
+                models.When(status=FilingStatus.WITHDRAWN, then=2),
                 default=1,
             ),
             "-valid_from",
@@ -148,7 +148,7 @@ class ActivityVersionQuerySet(VersionQuerySet):
         A change's own `registered_on` is the day of that change. None for a business never registered.
         """
         first = ActivityVersion.objects.filter(
-            activity=models.OuterRef("activity"), status=ActivityStatus.REGISTERED, replaces__isnull=True
+            activity=models.OuterRef("activity"), status=FilingStatus.REGISTERED, replaces__isnull=True
         )
         return self.annotate(first_registered_on=models.Subquery(first.values("registered_on")[:1]))
 
@@ -172,7 +172,7 @@ class ActivityVersion(DepartmentScoped, FiledVersion):
     }
 
     activity = models.ForeignKey(Activity, models.PROTECT, related_name="versions", verbose_name="業務")
-    status = models.CharField("状態", max_length=16, choices=ActivityStatus, default=ActivityStatus.DRAFT)
+    status = models.CharField("状態", max_length=16, choices=FilingStatus, default=FilingStatus.DRAFT)
     number_as_printed = models.CharField(
         "業務登録番号（表記のまま）", max_length=40, blank=True, help_text="登録前は空欄で構いません。"
     )
@@ -250,7 +250,7 @@ class ActivityVersion(DepartmentScoped, FiledVersion):
                 # A comparison with null would pass: both days are asked for by themselves.
                 | Q(
                     ~Q(abolition_reason=""),
-                    status=ActivityStatus.REGISTERED,
+                    status=FilingStatus.REGISTERED,
                     valid_to__isnull=False,
                     abolished_on__isnull=False,
                     abolished_on=F("valid_to"),
@@ -308,7 +308,7 @@ class ActivityVersion(DepartmentScoped, FiledVersion):
     @classmethod
     def shared_with(cls, departments: Iterable[int]) -> Q:
         """Registered businesses are open to all staff."""
-        return Q(status=ActivityStatus.REGISTERED)
+        return Q(status=FilingStatus.REGISTERED)
 
     @property
     def forms_in_use(self) -> list[CollectingForm]:
@@ -343,7 +343,7 @@ class OfVersion(DepartmentScoped):
     @classmethod
     def shared_with(cls, departments: Iterable[int]) -> Q:
         """As the version that it hangs on."""
-        return Q(version__status=ActivityStatus.REGISTERED)
+        return Q(version__status=FilingStatus.REGISTERED)
 
 
 class ActivityScan(OfVersion, Scan):

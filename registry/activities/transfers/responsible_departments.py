@@ -9,10 +9,10 @@ from nerima_core.organization.models import Department
 from nerima_core.organization.models.departments import split_by, successors_on, with_predecessors
 from nerima_core.organization.models.walking import reached
 from registry.activities.models import ActivityTransfer, ActivityVersion
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 
-def heirs(transfers: Sequence[ActivityTransfer]) -> dict[int, int]:
+def owners_after_transfers(transfers: Sequence[ActivityTransfer]) -> dict[int, int]:
     """Return a dict from the ID of each department that has transferred the activity to that of its current owner.
 
     `transfers` are the activity's completed transfers, oldest first. A department that never had the activity is not
@@ -21,35 +21,38 @@ def heirs(transfers: Sequence[ActivityTransfer]) -> dict[int, int]:
     if not transfers:
         return {}
     target = transfers[-1].target
-    givers = {pk for one in transfers for pk in line_of(one.source, one.completed_on or one.on)}
+    givers = {pk for one in transfers for pk in department_lineage_ids(one.source, one.completed_on or one.on)}
     return dict.fromkeys(givers - with_successors(target), target.pk)
 
 
-def heirs_of(activity: int) -> dict[int, int]:
+def current_owner_map(activity: int) -> dict[int, int]:
     """Return a dict from the ID of each former department of the activity to that of its current one.
 
     Both the stored transfers and department splits count. Takes two queries if nothing ever moved.
     """
-    moved, split = heirs(list(ActivityTransfer.objects.completed().filter(activity=activity))), split_heirs(activity)
+    moved, split = (
+        owners_after_transfers(list(ActivityTransfer.objects.completed().filter(activity=activity))),
+        owners_after_splits(activity),
+    )
     return {giver: split.get(heir, heir) for giver, heir in moved.items()} | split
 
 
-def split_heirs(activity: int) -> dict[int, int]:
+def owners_after_splits(activity: int) -> dict[int, int]:
     """Return a dict from each split department that had the activity, and its predecessors, to the successor that got
     it.
 
     That is the successor that has the activity today, or had it last. Keys and values are department IDs.
     """
-    return split_heirs_of_each([activity])[activity]
+    return owners_after_splits_by_activity([activity])[activity]
 
 
-def split_heirs_of_each(activities: Collection[int]) -> dict[int, dict[int, int]]:
+def owners_after_splits_by_activity(activities: Collection[int]) -> dict[int, dict[int, int]]:
     """Return, for each activity, a dict from its split former departments to the successor that got it; two queries."""
     split, ties = split_by(today := timezone.localdate())
     found: dict[int, dict[int, int]] = {activity: {} for activity in activities}
     if not split:
         return found
-    begun = ActivityVersion.objects.filter(activity__in=found, status=ActivityStatus.REGISTERED, valid_from__lte=today)
+    begun = ActivityVersion.objects.filter(activity__in=found, status=FilingStatus.REGISTERED, valid_from__lte=today)
     halves = dict(begun.order_by("valid_from").values_list("activity", "department"))  # the latest version wins
     back = [(after, before) for before, after in ties]
     for activity, half in halves.items():
@@ -57,7 +60,7 @@ def split_heirs_of_each(activities: Collection[int]) -> dict[int, dict[int, int]
     return found
 
 
-def line_of(department: Department, day: date) -> set[int]:
+def department_lineage_ids(department: Department, day: date) -> set[int]:
     """Return the IDs of the department, its successors on `day`, and all their predecessors up to `day`."""
     return with_predecessors([department.pk, *(one.pk for one in successors_on(department, day))], day=day)
 

@@ -29,13 +29,18 @@ from nerima_core.organization.models.walking import reached
 from nerima_core.organization.reassignment import Share, WithActivity
 from nerima_core.organization.signals import work_moved
 from registry.activities.corrections import ACTIVITIES
-from registry.activities.departments import lasting, outlasts_department, realign
+from registry.activities.departments import current_and_future_versions, outlasts_department, realign
 from registry.activities.models import Activity, ActivityTransfer, ActivityVersion
 from registry.activities.signals import activity_moved
 from registry.activities.transfers import undo_log
-from registry.activities.transfers.responsible_departments import heirs, heirs_of, line_of, with_successors
+from registry.activities.transfers.responsible_departments import (
+    current_owner_map,
+    department_lineage_ids,
+    owners_after_transfers,
+    with_successors,
+)
 from registry.filing.plan_changes.services import lapse_outdated
-from registry.filing.procedure.corrections import drop_move
+from registry.filing.procedure.corrections import withdraw_moved_version
 from registry.filing.procedure.undo_effects import UndoBlocked, named
 from registry.filing.procedure.version_writes import validate_and_save
 from registry.filing.states import UNDECIDED
@@ -59,10 +64,10 @@ def dependents(activity: int, source: Department, on: date, *, target: int | Non
 
     Each kind is queried only when its turn comes. The department `target` is left out.
     """
-    departments = line_of(source, timezone.localdate()) - {target}
+    departments = department_lineage_ids(source, timezone.localdate()) - {target}
     # A row that a split left to both successors also stays for the other successor's activities.
     keepers = reached(departments, Succession.objects.values_list("before_id", "after_id")) - {target}
-    for share, way in _ways():
+    for share, way in _transferable_shares():
         rows = list(way.rows(activity, departments, on))
         staying = [row for row in rows if way.stays and way.stays(row, activity, keepers, on)]
         if rows:
@@ -83,13 +88,13 @@ def transfer_activity(
     latest = ActivityTransfer.objects.standing().filter(activity=activity).last()
     if latest is not None and (latest.target, latest.on) == (department, on):
         return latest
-    before = _giver(activity, department, on, latest)
+    before = _validate_transfer(activity, department, on, latest)
     transfer = ActivityTransfer(
         activity=version.activity, source=before.department, target=department, on=on, reason=reason.strip(),
         former_responsible=before.responsible,
     )  # fmt: skip
     validate_and_save(transfer, write)
-    for later in lasting(activity, on).filter(valid_from__gte=on):
+    for later in current_and_future_versions(activity, on).filter(valid_from__gte=on):
         validate_and_save(later, write, department=department, responsible=department.head_title or later.responsible)
     realign(activity, on, write)
     if outlasts_department(activity, on):
@@ -120,12 +125,12 @@ def complete_due_transfers(day: date) -> None:
     """
     for transfer in write_lock.in_turns(ActivityTransfer.objects.due(day)):
         # NotTransferable: another process has just completed it.
-        with refusal_reported(transfer.activity), suppress(NotTransferable):
+        with report_transfer_errors(transfer.activity), suppress(NotTransferable):
             complete_activity_transfer(transfer, actor=SYSTEM)
 
 
 @contextmanager
-def refusal_reported(activity: Activity) -> Iterator[None]:
+def report_transfer_errors(activity: Activity) -> Iterator[None]:
     """Catch a DomainError or ValidationError in the block, and notify the office that the activity's
     transfer failed.
     """
@@ -144,7 +149,7 @@ def complete_passed_transfers(activity: int, write: WriteContext, **kwargs: obje
         _complete(transfer, WriteContext(write.actor, "complete_activity_transfer", transfer.reason))
 
 
-def forget_move(move: VersionModel, on: date, write: WriteContext) -> None:
+def remove_from_transfer_log(move: VersionModel, on: date, write: WriteContext) -> None:
     """Remove the version `move`, which a transfer split off on `on`, from that transfer's undo log.
 
     Call it when the version is canceled, so that undoing the transfer leaves it alone.
@@ -159,7 +164,7 @@ def forget_move(move: VersionModel, on: date, write: WriteContext) -> None:
             )
 
 
-def move_revived(rows: QuerySet, activities: Iterable[Activity], since: date, write: WriteContext) -> None:
+def apply_missed_transfers(rows: QuerySet, activities: Iterable[Activity], since: date, write: WriteContext) -> None:
     """Apply to the revived `rows` the transfers of `activities` that they missed since they ended on `since`.
 
     The moves are added to each transfer's undo log.
@@ -190,12 +195,12 @@ def undo_activity_transfer(transfer: ActivityTransfer, *, reason: str, actor: Ac
     undo_log.reverse(transfer.undo_log.get("entries", []), write)
     activity, on = transfer.activity_id, transfer.on
     if transfer.completed_on is not None:
-        activity_moved.send(ActivityTransfer, transfer=transfer, heirs=heirs_of(activity), write=write)
-    for move in list(lasting(activity, on).filter(moved=True, valid_from__gte=on)):
-        drop_move(move, write)
+        activity_moved.send(ActivityTransfer, transfer=transfer, heirs=current_owner_map(activity), write=write)
+    for move in list(current_and_future_versions(activity, on).filter(moved=True, valid_from__gte=on)):
+        withdraw_moved_version(move, write)
     # The new department may have drafted a change before the transfer's date, which is in no undo log.
     begun = ActivityVersion.objects.filter(activity=activity, status__in=UNDECIDED, department=transfer.target)
-    for version in [*lasting(activity, on).exclude(department=transfer.source), *begun]:
+    for version in [*current_and_future_versions(activity, on).exclude(department=transfer.source), *begun]:
         is_retitled = version.responsible in (transfer.target.head_title, version.department.head_title)
         # A version that starts after the transfer may have named another responsible (責任者) than the one before it.
         own = version.history.filter(department=transfer.source).order_by("-history_id").first()
@@ -217,12 +222,12 @@ def undo_obstacle(transfer: ActivityTransfer) -> str:
     if transfer.completed_on is None:
         return ""
     known = set(transfer.undo_log["held"])
-    if new := [text for key, text in _held(transfer).items() if key not in known]:
+    if new := [text for key, text in _rows_in_target(transfer).items() if key not in known]:
         return f"移管の後に、移管先で{named(new)}が加わっています。{undo_log.AGAIN}"
     return ""
 
 
-def _giver(activity: int, target: Department, on: date, latest: ActivityTransfer | None) -> ActivityVersion:
+def _validate_transfer(activity: int, target: Department, on: date, latest: ActivityTransfer | None) -> ActivityVersion:
     """Validate a transfer to `target` on `on`, and return the activity's version from which it is transferred.
 
     Raises NotTransferable or ValidationError.
@@ -231,7 +236,7 @@ def _giver(activity: int, target: Department, on: date, latest: ActivityTransfer
         raise NotTransferable(
             f"{format_date(latest.on)}の移管が登録されています。先にその移管を取り消すか、その実施後の日に移管してください。"
         )
-    current = lasting(activity, on).first()
+    current = current_and_future_versions(activity, on).first()
     if current is None or not current.in_force(on):
         raise ValidationError(
             {"on": "この日には、業務登録の効力がありません。登録から廃止までの間の日にしてください。"}
@@ -240,8 +245,12 @@ def _giver(activity: int, target: Department, on: date, latest: ActivityTransfer
         raise ValidationError({"department": f"{format_date(on)}に存在する課を選択してください。"})
     if target == current.department:
         raise ValidationError({"department": "その日の所管課と同じです。別の課を選択してください。"})
-    before = lasting(activity, on - timedelta(days=1))[0]
-    if other := lasting(activity, on).exclude(department__in=line_of(before.department, date.max)).first():
+    before = current_and_future_versions(activity, on - timedelta(days=1))[0]
+    if (
+        other := current_and_future_versions(activity, on)
+        .exclude(department__in=department_lineage_ids(before.department, date.max))
+        .first()
+    ):
         since = format_date(other.valid_from or on)
         raise ValidationError({"on": f"{since}に所管課が変わっています。それより後の日にしてください。"})
     return before
@@ -256,9 +265,11 @@ def _complete(transfer: ActivityTransfer, write: WriteContext) -> ActivityTransf
             for row in kind.going:
                 kind.share.with_activity.move(row, log)
     course = [*ActivityTransfer.objects.completed().filter(activity=transfer.activity_id), transfer]
-    answers: list[Any] = activity_moved.send(ActivityTransfer, transfer=transfer, heirs=heirs(course), write=write)
+    answers: list[Any] = activity_moved.send(
+        ActivityTransfer, transfer=transfer, heirs=owners_after_transfers(course), write=write
+    )
     # Include ended and withdrawn rows: if an undo revives one, it must not count as added by the new department.
-    held = {*_held(transfer), *(_key(row) for _, rows in answers for row in rows)}
+    held = {*_rows_in_target(transfer), *(_key(row) for _, rows in answers for row in rows)}
     kept = {"entries": log.entries, "held": sorted(held)}
     validate_and_save(transfer, write, completed_on=timezone.localdate(), undo_log=kept)
     along = f"併せて移管されたもの：{'、'.join(moved)}" if moved else ""
@@ -267,17 +278,17 @@ def _complete(transfer: ActivityTransfer, write: WriteContext) -> ActivityTransf
     return transfer
 
 
-def _held(transfer: ActivityTransfer) -> dict[str, str]:
+def _rows_in_target(transfer: ActivityTransfer) -> dict[str, str]:
     """Return a dict from key to title for all of the activity's dependent rows in the new department."""
     departments = with_successors(transfer.target)
     return {
         _key(row): f"{row._meta.verbose_name}：{share.text(row)}"
-        for share, way in _ways()
+        for share, way in _transferable_shares()
         for row in way.rows(transfer.activity_id, departments, transfer.on)
     }
 
 
-def _ways() -> list[tuple[Share, WithActivity]]:
+def _transferable_shares() -> list[tuple[Share, WithActivity]]:
     return [(share, share.with_activity) for share in reassignment.shares() if share.with_activity]
 
 

@@ -10,13 +10,13 @@ from django.utils import timezone
 
 from nerima_core.history.write_context import SYSTEM, Actor, WriteContext
 from nerima_core.organization.models import Department, OrganizationChange
-from nerima_core.organization.models.changes import SPLIT_WAITS
+from nerima_core.organization.models.changes import SPLIT_PENDING
 from nerima_core.organization.models.departments import split_by
 from nerima_core.organization.models.walking import reached
 from registry.activities.models import Activity, ActivityVersion
 from registry.activities.signals import activity_split
-from registry.activities.transfers.responsible_departments import heirs_of, split_heirs
-from registry.activities.transfers.services import dependents, refusal_reported
+from registry.activities.transfers.responsible_departments import current_owner_map, owners_after_splits
+from registry.activities.transfers.services import dependents, report_transfer_errors
 from registry.activities.transfers.undo_log import UndoLog
 
 ACTION, REASON = "reorganize", "課の分割により、業務の承継先に合わせるため"
@@ -30,8 +30,8 @@ def follow_splits(day: date, actor: Actor = SYSTEM) -> None:
     versions = ActivityVersion.objects.filter(department__in=reached(*split_by(day)))
     for activity in Activity.objects.filter(pk__in=versions.values("activity")).order_by("pk"):
         _follow(activity, actor)
-    for change in OrganizationChange.objects.waiting_splits().filter(on__lte=day):
-        del change.undo_log[SPLIT_WAITS]
+    for change in OrganizationChange.objects.unprocessed_splits().filter(on__lte=day):
+        del change.undo_log[SPLIT_PENDING]
         change.save_as(actor, action=ACTION, reason=REASON)
 
 
@@ -43,7 +43,7 @@ def follow_moved_work(write: WriteContext, activity: int | None = None, **kwargs
     today = timezone.localdate()
     if activity is not None:
         _follow(Activity.objects.get(pk=activity), write.actor)
-    elif OrganizationChange.objects.waiting_splits().filter(on__lte=today).exists():
+    elif OrganizationChange.objects.unprocessed_splits().filter(on__lte=today).exists():
         follow_splits(today, write.actor)
 
 
@@ -56,9 +56,9 @@ def follow_registered(version: ActivityVersion, actor: Actor, **kwargs: object) 
 
 
 def _follow(activity: Activity, actor: Actor) -> None:
-    if not (givers := split_heirs(activity.pk)):
+    if not (givers := owners_after_splits(activity.pk)):
         return
-    with refusal_reported(activity), transaction.atomic():
+    with report_transfer_errors(activity), transaction.atomic():
         list(Activity.objects.select_for_update().filter(pk=activity.pk))
         half = Department.objects.get(pk=next(iter(givers.values())))
         ends = Department.objects.filter(pk__in=givers).values_list("valid_to", flat=True)
@@ -67,4 +67,4 @@ def _follow(activity: Activity, actor: Actor) -> None:
             for row in kind.going:
                 if kind.share.with_activity and row.serializable_value(kind.share.field) in givers:
                     kind.share.with_activity.move(row, log)
-        activity_split.send(Activity, activity=activity.pk, heirs=heirs_of(activity.pk), write=log.write)
+        activity_split.send(Activity, activity=activity.pk, heirs=current_owner_map(activity.pk), write=log.write)

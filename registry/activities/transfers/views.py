@@ -16,7 +16,7 @@ from nerima_core.organization.models import Department, DepartmentKind
 from nerima_core.web.forms import StepForm, textarea_widget
 from nerima_core.web.service_views import ActionView, ServiceView
 from registry.activities import field_display, presenting
-from registry.activities.departments import lasting
+from registry.activities.departments import current_and_future_versions
 from registry.activities.models import Activity, ActivityTransfer
 from registry.activities.transfers import services
 from registry.activities.views import ActivityStepView
@@ -75,7 +75,7 @@ class TransferActivityView(ActivityStepView):
     success_message = "移管を登録しました。"
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        version = lasting(self.object.activity_id, self.today).first() or self.object
+        version = current_and_future_versions(self.object.activity_id, self.today).first() or self.object
         groups = [
             Group(
                 f"{kind.share.label}（{len(kind.going):,}件）" if kind.going else kind.share.label,

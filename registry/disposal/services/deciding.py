@@ -106,7 +106,7 @@ def record_decision(
             f"一覧の作成後に、廃棄の対象でなくなった文書が{len(again)}件あります（{named}）。"
             "何も廃棄していません。一覧を更新してから、決定してください。"
         )
-    note = paper_approvals.note_of(actor, ACTION, disposal, on_paper)
+    note = paper_approvals.paper_approval_reason(actor, ACTION, disposal, on_paper)
     return disposal.store_as(actor, action=ACTION, reason=note, status=DisposalStatus.RUNNING)
 
 

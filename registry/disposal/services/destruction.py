@@ -46,7 +46,7 @@ def _discard_files(item: DisposalItem, actor: Actor) -> None:
     if not named:
         return
     living = StoredFile.objects.filter(discarded_at=None)
-    unused = living.filter(pk__in=named - in_use(named, _given_up(item)))
+    unused = living.filter(pk__in=named - in_use(named, _released_references(item)))
     discarded = discard(unused, action=ACTION, actor=actor, at=timezone.now())
     # Files are stored by content hash, so the content survives while another row has the same digest.
     digests = {stored.digest for stored in discarded}
@@ -57,7 +57,7 @@ def _discard_files(item: DisposalItem, actor: Actor) -> None:
         else:
             item.kept_files += 1
     if destroyed:
-        _correct_earlier_lines(item, destroyed, actor)
+        _recount_earlier_items(item, destroyed, actor)
 
 
 def _trail(holding: kinds.Holding) -> QuerySet:
@@ -66,7 +66,7 @@ def _trail(holding: kinds.Holding) -> QuerySet:
     return rows
 
 
-def _given_up(item: DisposalItem) -> dict[tuple[type[Model], str], QuerySet]:
+def _released_references(item: DisposalItem) -> dict[tuple[type[Model], str], QuerySet]:
     """Return the file-referencing history rows of this document and of those destroyed earlier, in the form `in_use`
     takes.
     """
@@ -80,7 +80,7 @@ def _given_up(item: DisposalItem) -> dict[tuple[type[Model], str], QuerySet]:
     return given_up
 
 
-def _correct_earlier_lines(item: DisposalItem, digests: set[str], actor: Actor) -> None:
+def _recount_earlier_items(item: DisposalItem, digests: set[str], actor: Actor) -> None:
     """Recount the files just destroyed on the list's earlier items, which had counted them as kept.
 
     A file shared by several documents of one list is destroyed only with the last of them.

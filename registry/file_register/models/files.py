@@ -15,7 +15,7 @@ from nerima_core.organization.models import Department
 from nerima_core.organization.scoping import DepartmentScoped
 from registry.activities.models import Activity, ActivityVersion, CustomField, FiledVersion, OfVersion
 from registry.file_register.kinds import EXCLUSION_CHOICES, FileKind, WithheldPart
-from registry.filing.states import UNDECIDED, ActivityStatus
+from registry.filing.states import UNDECIDED, FilingStatus
 
 
 class PersonalFile(DepartmentScoped, TrackedModel):
@@ -47,12 +47,12 @@ class PersonalFile(DepartmentScoped, TrackedModel):
         lasts = Q(valid_to=None) | Q(valid_to__gt=timezone.localdate()) | Q(valid_to=F("file__abolished_on"))
         own = PersonalFileVersion.objects.filter(lasts, department__in=departments)
         undone = Q(moved=True) | Q(replaces__isnull=False)
-        return Q(pk__in=own.exclude(undone, status=ActivityStatus.WITHDRAWN).values("file"))
+        return Q(pk__in=own.exclude(undone, status=FilingStatus.WITHDRAWN).values("file"))
 
     @classmethod
     def shared_with(cls, departments: Iterable[int]) -> Q:
         """Registered files are open to all staff."""
-        return Q(pk__in=PersonalFileVersion.objects.filter(status=ActivityStatus.REGISTERED).values("file"))
+        return Q(pk__in=PersonalFileVersion.objects.filter(status=FilingStatus.REGISTERED).values("file"))
 
 
 class PersonalFileVersionQuerySet(VersionQuerySet):
@@ -76,7 +76,7 @@ class PersonalFileVersion(DepartmentScoped, FiledVersion):
 
     file = models.ForeignKey(PersonalFile, models.PROTECT, related_name="versions", verbose_name="個人情報ファイル")
     department = models.ForeignKey(Department, models.PROTECT, related_name="file_versions", verbose_name="所管課")
-    status = models.CharField("状態", max_length=16, choices=ActivityStatus, default=ActivityStatus.DRAFT)
+    status = models.CharField("状態", max_length=16, choices=FilingStatus, default=FilingStatus.DRAFT)
     # While that one is undecided, the two take each step together (registry.filing.procedure.transitions).
     filed_with = models.ForeignKey(
         ActivityVersion,
@@ -155,7 +155,7 @@ class PersonalFileVersion(DepartmentScoped, FiledVersion):
             models.UniqueConstraint(
                 name="personalfile_version_replaced_once",
                 fields=["replaces"],
-                condition=Q(replaces__isnull=False, status=ActivityStatus.REGISTERED),
+                condition=Q(replaces__isnull=False, status=FilingStatus.REGISTERED),
                 violation_error_message="この内容は、既に変更されています。",
             ),
             models.CheckConstraint(
@@ -177,7 +177,7 @@ class PersonalFileVersion(DepartmentScoped, FiledVersion):
     @classmethod
     def shared_with(cls, departments: Iterable[int]) -> Q:
         """Registered files are open to all staff."""
-        return Q(status=ActivityStatus.REGISTERED)
+        return Q(status=FilingStatus.REGISTERED)
 
     @property
     def ends_by_abolition(self) -> bool:

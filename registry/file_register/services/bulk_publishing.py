@@ -19,7 +19,7 @@ from registry.file_register.kinds import PublicRegister
 from registry.file_register.models import PersonalFile, PersonalFileVersion, PublicEntry, PublishedState
 from registry.file_register.publication import Outcome
 from registry.file_register.services.publishing import refuse_ahead
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 ACTION = "publish_migrated_files"
 _NAMED = 3  # how many files an error message names
@@ -46,7 +46,7 @@ def candidates(day: date) -> list[Candidate]:
     rows = PersonalFileVersion.objects.as_of(day).filter(
         Exists(PersonalFileVersion.objects.filter(is_migrated=True, **same_file)),
         ~Exists(PublicEntry.objects.filter(**same_file)),
-        status=ActivityStatus.REGISTERED,
+        status=FilingStatus.REGISTERED,
     )
     judged = duties.with_facts(rows.select_related("department__parent"), day)
     return [_candidate(version, day) for version in judged.order_by("department__name", "name", "pk")]

@@ -20,18 +20,18 @@ from nerima_core.organization.models import Department
 from registry.activities.corrections import ACTIVITIES
 from registry.activities.custom_fields.registers import CustomFieldRegister
 from registry.activities.models import Activity, ActivityVersion
-from registry.activities.transfers.services import forget_move, move_revived
+from registry.activities.transfers.services import apply_missed_transfers, remove_from_transfer_log
 from registry.file_register import duties
 from registry.file_register.models import FileActivity, PersonalFile, PersonalFileVersion
 from registry.file_register.services import steps
 from registry.file_register.services.counting import inherit_counts
 from registry.file_register.services.drafting import COPIED, EDITABLE, follow_split, link_activities
-from registry.file_register.services.published_copies import keep_published_words
+from registry.file_register.services.published_copies import preserve_published_text
 from registry.file_register.services.publishing import record_due
 from registry.filing.procedure import corrections, transitions, undo_effects
 from registry.filing.procedure.undo_effects import Effect, named
 from registry.filing.procedure.version_writes import row_rewriting, validate_and_save
-from registry.filing.states import UNDECIDED, ActivityStatus
+from registry.filing.states import UNDECIDED, FilingStatus
 from registry.filing.timeline import TIMELINES, Plan
 
 
@@ -129,7 +129,7 @@ class Files(CustomFieldRegister):
             self.unpublish(plan.version, write)
 
     def follow_corrected_end(self, last: PersonalFileVersion, ended: date, write: WriteContext) -> PersonalFileVersion:
-        move_revived(self.versions(last), last.activities, ended, write)
+        apply_missed_transfers(self.versions(last), last.activities, ended, write)
         follow_split(last, write)
         if (moved := self.last(last)) != last:
             self.notify(moved, f"は、業務の移管により{moved.department.full_name}の所管になりました。", write.actor)
@@ -154,12 +154,10 @@ class Files(CustomFieldRegister):
         A file that was no longer held on the date of a transfer did not move with it.
         """
         while last.moved and on <= last.valid_from:
-            forget_move(last, last.valid_from, write)
+            remove_from_transfer_log(last, last.valid_from, write)
             before = last.replaces
-            validate_and_save(
-                last, write, status=ActivityStatus.WITHDRAWN, valid_from=None, valid_to=None, replaces=None
-            )
-            for draft in last.replaced_by.exclude(status=ActivityStatus.WITHDRAWN):
+            validate_and_save(last, write, status=FilingStatus.WITHDRAWN, valid_from=None, valid_to=None, replaces=None)
+            for draft in last.replaced_by.exclude(status=FilingStatus.WITHDRAWN):
                 validate_and_save(draft, write, replaces=before)
             last = self.last(last)
         return last
@@ -190,17 +188,17 @@ def correct_personal_file(
 def register_effects() -> None:
     """Register the file register, the side effects of its undos and its rewrite receiver. Called once, at startup."""
     transitions.REGISTERS[FILES.model] = TIMELINES[FILES.identity] = FILES
-    undo_effects.register(FILES.undo_registration, _of_registration)
-    undo_effects.register(FILES.undo_abolition, _of_abolition)
-    undo_effects.register(ACTIVITIES.undo_registration, _of_activity)
+    undo_effects.register(FILES.undo_registration, _registration_undo_effects)
+    undo_effects.register(FILES.undo_abolition, _abolition_undo_effects)
+    undo_effects.register(ACTIVITIES.undo_registration, _activity_undo_effects)
     row_rewriting.connect(_before_rewrite, sender=PersonalFileVersion)
 
 
 def _before_rewrite(row: PersonalFileVersion, write: WriteContext, **kwargs: Any) -> None:
-    keep_published_words(row, write, COPIED)
+    preserve_published_text(row, write, COPIED)
 
 
-def _of_registration(version: PersonalFileVersion) -> Iterator[Effect]:
+def _registration_undo_effects(version: PersonalFileVersion) -> Iterator[Effect]:
     # Versions written by an entry update (一括反映) are undone with the registration. If one is still needed, it
     # becomes the office's task again.
     later = FILES.versions(version).filter(valid_from__gt=version.valid_from, moved=True)
@@ -210,7 +208,7 @@ def _of_registration(version: PersonalFileVersion) -> Iterator[Effect]:
         yield Effect("このファイルは公表中です。先に消除を記録してください。")
 
 
-def _of_abolition(last: PersonalFileVersion) -> Iterator[Effect]:
+def _abolition_undo_effects(last: PersonalFileVersion) -> Iterator[Effect]:
     """Yield the effect of undoing a file's abolition: restoring the public entry that was removed because of it.
 
     Yields nothing if the file may not be published today.
@@ -232,16 +230,16 @@ def _of_abolition(last: PersonalFileVersion) -> Iterator[Effect]:
         yield Effect(text, partial(validate_and_save, entry, removed_on=None), [entry])
 
 
-def _of_activity(version: ActivityVersion) -> Iterator[Effect]:
+def _activity_undo_effects(version: ActivityVersion) -> Iterator[Effect]:
     """Yield the effects on files of undoing an activity's registration.
 
     Files registered with the activity are undone with it. Any other file that uses the activity blocks the undo of its
     first version.
     """
-    for file in version.companions.filter(status=ActivityStatus.REGISTERED):
+    for file in version.companions.filter(status=FilingStatus.REGISTERED):
         for effect in corrections.registration_effects(FILES, file):
             yield replace(effect, text=f"個人情報ファイル「{file.name}」：{effect.text}")
-    files = PersonalFileVersion.objects.all().serving(version.activity_id).exclude(status=ActivityStatus.WITHDRAWN)
+    files = PersonalFileVersion.objects.all().serving(version.activity_id).exclude(status=FilingStatus.WITHDRAWN)
     # A file that was already being filed before the registration does not depend on it.
     since = version.history.filter(status=version.status).order_by("history_id").values("history_date")[:1]
     earlier = PersonalFileVersion.history.filter(history_date__lt=since).values("id")

@@ -19,7 +19,7 @@ from registry.activities.models import Activity, ActivityVersion
 from registry.activities.transfers.splits import follow_moved_work
 from registry.file_register.defaults import starting_values
 from registry.file_register.models import FileActivity, PersonalFile, PersonalFileVersion
-from registry.file_register.services.published_copies import keep_published_words
+from registry.file_register.services.published_copies import preserve_published_text
 from registry.filing.procedure import transitions
 from registry.filing.procedure.version_writes import ASKS_FOR_END
 from registry.filing.states import UNDECIDED
@@ -79,7 +79,7 @@ def edit_personal_file(
     version.check_lock(lock)
     if version.ends_on:
         raise DomainError(ASKS_FOR_END)
-    transitions.register_of(version).ask_for_day(version, values.get("starts_on", version.starts_on))
+    transitions.register_of(version).set_requested_day(version, values.get("starts_on", version.starts_on))
     version.has_my_number = values.get("has_my_number", version.has_my_number)
     if activities is not None:
         activities, lead = list(activities), version.filed_with
@@ -90,7 +90,7 @@ def edit_personal_file(
     custom_values.fill(version, values)
     version.full_clean()
     # A draft may have been published before its registration was undone.
-    keep_published_words(version, WriteContext(actor, "edit_personal_file", ""), COPIED)
+    preserve_published_text(version, WriteContext(actor, "edit_personal_file", ""), COPIED)
     version.save_as(actor, action="edit_personal_file")
     if activities is not None:
         link_activities(version, activities, actor=actor, action="edit_personal_file")

@@ -12,10 +12,10 @@ from registry.activities.custom_fields.values import public_values, with_interna
 from registry.file_register import sheets
 from registry.file_register.models import PersonalFileVersion, PublicEntry, PublishedState
 from registry.filing.procedure.version_writes import validate_and_save
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 
-def keep_published_words(row: PersonalFileVersion, write: WriteContext, fields: Sequence[str]) -> None:
+def preserve_published_text(row: PersonalFileVersion, write: WriteContext, fields: Sequence[str]) -> None:
     """Point the public entries of `row` to a copy of its stored `fields` if its published text is about to change.
 
     Call it before saving `row`. If the text reverts to that of an earlier copy, the entries point to `row` again.
@@ -24,26 +24,28 @@ def keep_published_words(row: PersonalFileVersion, write: WriteContext, fields: 
     published = {state.version for state in states}
     # move entries off `row` before any are moved back to it
     for version in sorted(published, key=lambda one: one != row):
-        is_same = _words(version) == _words(row)
+        is_same = _published_values(version) == _published_values(row)
         if version == row and not is_same:
             copy = PersonalFileVersion(
                 **{name: getattr(version, name) for name in fields}, file_id=row.file_id, replaces=version,
-                department_id=version.department_id, status=ActivityStatus.WITHDRAWN, is_published_copy=True,
+                department_id=version.department_id, status=FilingStatus.WITHDRAWN, is_published_copy=True,
             )  # fmt: skip
-            _point(version, validate_and_save(copy, write, custom_values=with_internal_values(version, row)), write)
+            _repoint_entries(
+                version, validate_and_save(copy, write, custom_values=with_internal_values(version, row)), write
+            )
         elif version.is_published_copy and version.replaces_id == row.pk:
             # An internal value was not published, so the copy gets the corrected one: its field may become public.
             custom_values = with_internal_values(version, row)
             if is_same:
-                _point(version, row, write)
+                _repoint_entries(version, row, write)
             elif custom_values != version.custom_values:
                 validate_and_save(version, write, custom_values=custom_values)
 
 
-def _words(version: PersonalFileVersion) -> tuple[Any, ...]:
+def _published_values(version: PersonalFileVersion) -> tuple[Any, ...]:
     return sheets.values(version), sorted(version.withheld_parts), public_values(version)
 
 
-def _point(old: PersonalFileVersion, new: PersonalFileVersion, write: WriteContext) -> None:
+def _repoint_entries(old: PersonalFileVersion, new: PersonalFileVersion, write: WriteContext) -> None:
     for row in (*PublishedState.objects.filter(version=old), *PublicEntry.objects.filter(version=old)):
         validate_and_save(row, write, version=new)

@@ -24,7 +24,7 @@ from registry.file_register import duties, sheets
 from registry.file_register.kinds import PublicRegister
 from registry.file_register.models import FilePolicy, PersonalFile, PersonalFileVersion, PublicEntry, PublishedState
 from registry.file_register.publication import Decision, Outcome
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 AHEAD = "本日より後の日付です。実施した日を入力してください。"
 UNCHANGED = "公表した内容は、その日に効力のある登録と同じです。"
@@ -189,7 +189,7 @@ def refuse_old_section(version: PersonalFileVersion, day: date) -> None:
 
 def in_force(file: PersonalFile, day: date) -> PersonalFileVersion:
     """The registration whose words are published on `day`. Raises DomainError."""
-    version = file.versions.as_of(day).filter(status=ActivityStatus.REGISTERED).order_by("-pk").first()
+    version = file.versions.as_of(day).filter(status=FilingStatus.REGISTERED).order_by("-pk").first()
     if version is None:
         raise DomainError("その日に効力のある登録がありません。")
     return version

@@ -17,7 +17,7 @@ from nerima_core.organization.municipality import organ_name
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services.drafting import COPIED, link_activities
 from registry.file_register.services.steps import refuse_unless_newest
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 ACTION = "rename_file_section"
 
@@ -51,7 +51,7 @@ def rename_file_section(
         file=version.file,
         department=department,
         replaces=version,
-        status=ActivityStatus.REGISTERED,
+        status=FilingStatus.REGISTERED,
         valid_from=on,
         registered_on=on,
         source_note=version.source_note,

@@ -25,7 +25,7 @@ from registry.file_register.services.counting import hold_count, inherit_counts
 from registry.file_register.services.drafting import COPIED, EDITABLE, follow_split, link_activities
 from registry.filing.procedure import transitions, version_writes
 from registry.filing.procedure.register_interface import notify_departments
-from registry.filing.states import UNDECIDED, ActivityStatus
+from registry.filing.states import UNDECIDED, FilingStatus
 from registry.filing.timeline import lasting
 
 # What a draft may leave empty but a submitted one may not: the four items of the ordinance (domain §1.9), …
@@ -65,7 +65,7 @@ def register_personal_file(
     its, write = transitions.register_of(version), WriteContext(actor, "register_personal_file", reason)
     if (lead := transitions.lead_of(version)) != version:
         raise DomainError(f"業務「{lead.name}」が{lead.get_status_display()}です。業務と合わせて登録してください。")
-    if version.replaces and (fault := its.day_fault(version, on, is_end=bool(version.ends_on))):
+    if version.replaces and (fault := its.date_error(version, on, is_end=bool(version.ends_on))):
         raise ValidationError({"on": f"「{version.name}」：{fault}"})
     if version.ends_on:
         last = its.last_before_end(version, on, write)
@@ -133,7 +133,7 @@ def request_file_abolition(version: PersonalFileVersion, *, on: date, reason: st
 
 def files_to_follow(activity: int, actor: Actor) -> QuerySet[PersonalFileVersion]:
     """The last versions of the actor's files that serve the business and have no end."""
-    newest = PersonalFileVersion.objects.all().serving(activity).filter(status=ActivityStatus.REGISTERED, valid_to=None)
+    newest = PersonalFileVersion.objects.all().serving(activity).filter(status=FilingStatus.REGISTERED, valid_to=None)
     return rules.permitted(newest.order_by("pk"), actor, "request_file_abolition")
 
 
@@ -152,9 +152,7 @@ def follow_abolition(request: ActivityVersion, actor: Actor) -> None:
         raise DomainError(obstacle)
     for version in files:
         others = [one for one in version.activities if one != request.activity]
-        if ActivityVersion.objects.filter(
-            activity__in=others, status=ActivityStatus.REGISTERED, valid_to=None
-        ).exists():
+        if ActivityVersion.objects.filter(activity__in=others, status=FilingStatus.REGISTERED, valid_to=None).exists():
             _draft_after(version, replace(write, action="revise_personal_file"), others, request)
         else:
             _draft_after(version, write, version.activities, request, request.ends_on)
@@ -172,8 +170,8 @@ def _draft_after(
     taker = write.actor if activities == version.activities else SYSTEM
     department = heir_for(taker, version.department, timezone.localdate())
     draft = PersonalFileVersion(file=version.file, replaces=version, department=department, filed_with=filed_with)
-    transitions.register_of(draft).ask_for_day(draft, starts_on)
-    version_writes.ask_for_end(draft, ends_on, write, since=version.valid_from)
+    transitions.register_of(draft).set_requested_day(draft, starts_on)
+    version_writes.mark_as_abolition_request(draft, ends_on, write, since=version.valid_from)
     for name in COPIED:
         setattr(draft, name, getattr(version, name))
     if department != version.department:
@@ -217,5 +215,5 @@ def refuse_unless_newest(version: PersonalFileVersion) -> None:
         raise DomainError(_ABOLISHED)
     if version.file.versions.filter(status__in=UNDECIDED).exists():
         raise DomainError(_UNDER_WAY)
-    if version.replaced_by.exclude(status=ActivityStatus.WITHDRAWN).exists():
+    if version.replaced_by.exclude(status=FilingStatus.WITHDRAWN).exists():
         raise DomainError(_CHANGED)

@@ -12,7 +12,7 @@ from registry.file_register.models import FileActivity, PersonalFileVersion
 from registry.file_register.services.drafting import COPIED, link_activities
 from registry.file_register.services.renaming import names_of
 from registry.filing.procedure.version_writes import validate_and_save
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 
 def files_of(activity: int, departments: Collection[int], on: date) -> QuerySet:
@@ -46,17 +46,17 @@ def change_from(version: PersonalFileVersion, values: Mapping[str, object], tran
         return
     kept = {name: getattr(version, name) for name in (*COPIED, "file", "valid_to", "registered_on", "source_note")}
     moved = validate_and_save(
-        PersonalFileVersion(**kept | values, status=ActivityStatus.REGISTERED, valid_from=on, moved=True), write
+        PersonalFileVersion(**kept | values, status=FilingStatus.REGISTERED, valid_from=on, moved=True), write
     )
-    transferring.created(moved, status=ActivityStatus.WITHDRAWN, valid_from=None, valid_to=None)
+    transferring.created(moved, status=FilingStatus.WITHDRAWN, valid_from=None, valid_to=None)
     link_activities(moved, version.activities, actor=write.actor, action=write.action, reason=write.reason)
     # A version can have only one replacement, so its existing ones are repointed first.
-    for follower in version.replaced_by.exclude(status=ActivityStatus.WITHDRAWN):
+    for follower in version.replaced_by.exclude(status=FilingStatus.WITHDRAWN):
         transferring.change(follower, replaces_id=moved.pk)
     transferring.change(moved, replaces_id=version.pk)
     transferring.change(version, valid_to=on)
 
 
 def _from(day: date) -> QuerySet:
-    rows = PersonalFileVersion.objects.exclude(status=ActivityStatus.WITHDRAWN)
+    rows = PersonalFileVersion.objects.exclude(status=FilingStatus.WITHDRAWN)
     return rows.filter(Q(valid_to=None) | Q(valid_to__gt=day))

@@ -12,7 +12,7 @@ from nerima_core.common.validators import reason_text
 from nerima_core.history.models import TrackedModel
 from nerima_core.organization.models import Department
 from nerima_core.organization.scoping import DepartmentScoped
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 
 class AbstractPlanChange(DepartmentScoped, TrackedModel):
@@ -21,7 +21,7 @@ class AbstractPlanChange(DepartmentScoped, TrackedModel):
     table: ClassVar[type[AbstractPlanChange]]  # the concrete model, which its app sets at startup
 
     department = models.ForeignKey(Department, models.PROTECT, related_name="+", verbose_name="所管課")
-    status = models.CharField("状態", max_length=16, choices=ActivityStatus)
+    status = models.CharField("状態", max_length=16, choices=FilingStatus)
     title = models.TextField("件名")
     day = models.DateField("予定の日")  # for an end, the first day no longer in force
     on = models.DateField("変更後の日", null=True, blank=True)  # None means that the plan is canceled
@@ -66,7 +66,7 @@ class AbstractPlanChange(DepartmentScoped, TrackedModel):
         """Return the filter for the requests that all staff may see: the accepted ones, since their entries are visible
         too.
         """
-        return Q(status=ActivityStatus.REGISTERED)
+        return Q(status=FilingStatus.REGISTERED)
 
 
 def plan_changes() -> models.QuerySet[AbstractPlanChange]:

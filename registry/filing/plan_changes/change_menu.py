@@ -32,7 +32,7 @@ from registry.filing.timeline import (
 _RECENT = timedelta(days=60)
 
 
-class Option(NamedTuple):
+class MenuOption(NamedTuple):
     """An item of the change menu: an answer to "what happened?" (何がありましたか), and the step that it links to."""
 
     words: str
@@ -43,12 +43,12 @@ class Option(NamedTuple):
 class Menu(NamedTuple):
     """An entry's change menu, for registry/_change_menu.html. `waiting` is the entry's pending plan change, if any."""
 
-    options: list[Option]
+    options: list[MenuOption]
     waiting: AbstractPlanChange | None = None
-    corrections: Sequence[Option] = ()
+    corrections: Sequence[MenuOption] = ()
 
 
-def actions_of(its: Timeline) -> list[str]:
+def change_menu_actions(its: Timeline) -> list[str]:
     """Return the actions of the register `its` whose permissions `change_menu` needs to check."""
     return [its.revise, *its.endings, services.SUBMIT]
 
@@ -82,11 +82,11 @@ def change_menu(
     plans = [plan for plan in known if plan.day > today]
     by_day = {one.valid_from: one for one in sorted(versions, key=lambda one: one.pk) if one.valid_from}
     line = lasting([by_day[day] for day in sorted(by_day) if by_day[day].valid_to != day])
-    allowed = rules.allowed(user, actions_of(its), line[0]) if allowed is None else allowed
+    allowed = rules.allowed(user, change_menu_actions(its), line[0]) if allowed is None else allowed
     goes_on = bool(line) and (line[-1].valid_to or date.max) > today and not is_busy
-    options = list(_changes(its, line)) if goes_on and its.revise in allowed else []
+    options = list(_change_options(its, line)) if goes_on and its.revise in allowed else []
     changes = (
-        list(services.of_entry(versions[0]).filter(Q(day__gt=today) | Q(status__in=HANDED_ON)))
+        list(services.plan_changes_for_entry(versions[0]).filter(Q(day__gt=today) | Q(status__in=HANDED_ON)))
         if was_changed and (known or is_office)
         else []
     )
@@ -96,48 +96,48 @@ def change_menu(
     open_plans = plans if may_ask else []
     for plan in open_plans:
         day = format_date(plan.day - plan.offset)
-        options.append(Option(f"{plan.event}の日（{day}）が変わる", "日付の変更", plan_url(plan)))
+        options.append(MenuOption(f"{plan.event}の日（{day}）が変わる", "日付の変更", plan_url(plan)))
         if plan.is_end:
-            options.append(Option(f"{its.end}せずに続ける", f"{its.end}の取りやめ", plan_url(plan, calls_off=True)))
+            options.append(MenuOption(f"{its.end}せずに続ける", f"{its.end}の取りやめ", plan_url(plan, calls_off=True)))
         elif plan.is_start:
             words = f"{plan.event}しないことになった（{day}の予定）"
-            options.append(Option(words, f"{plan.event}の取りやめ", plan_url(plan, calls_off=True)))
+            options.append(MenuOption(words, f"{plan.event}の取りやめ", plan_url(plan, calls_off=True)))
     ending = next((one for one in its.endings if one in allowed), None)
     if goes_on and ending and not any(one.is_end for one in plans):
         last = [line[0], *(one for one in line if not getattr(one, "moved", False))][-1]
         after = "" if last == line[0] or its.names_last_day else f"（{format_date(last.valid_from)}より後）"
-        options.append(Option(f"終了する{after}", its.steps[ending], its.url(last, ending)))
+        options.append(MenuOption(f"終了する{after}", its.steps[ending], its.url(last, ending)))
     if is_office and changes and not waiting and changes[0].is_undoable:
         options.append(
-            Option("予定の変更が誤りだった", changes[0].title, reverse("undo_plan_change", args=[changes[0].pk]))
+            MenuOption("予定の変更が誤りだった", changes[0].title, reverse("undo_plan_change", args=[changes[0].pk]))
         )
     shown = waiting if waiting and rules.may_on(user, "view_planchange", waiting) else None
-    return Menu(options, shown, list(_corrections(known, today)) if is_office and may_ask else [])
+    return Menu(options, shown, list(_correction_options(known, today)) if is_office and may_ask else [])
 
 
-def _corrections(plans: Sequence[Plan], today: date) -> Iterator[Option]:
+def _correction_options(plans: Sequence[Plan], today: date) -> Iterator[MenuOption]:
     """Yield menu options to correct the last past start or change and the past end, and to strike out the entry."""
     passed = {plan.is_end: plan for plan in plans if plan.day <= today and not plan.follows_end}
     for plan in passed.values():
         day = format_date(plan.day - plan.offset)
-        yield Option(f"{plan.event}の日（{day}）が変わっていた", LATE_ACTIONS[LATE_MOVE], plan_url(plan))
-        yield Option(
+        yield MenuOption(f"{plan.event}の日（{day}）が変わっていた", LATE_ACTIONS[LATE_MOVE], plan_url(plan))
+        yield MenuOption(
             f"実際には{plan.event}しなかった（{day}）", LATE_ACTIONS[LATE_CALL_OFF], plan_url(plan, calls_off=True)
         )
     if plans:
         url = reverse(services.SUBMIT, args=[plans[0].timeline.identity, plans[0].version.pk, "duplicate"])
-        yield Option("同じものを重複して登録していた", LATE_ACTIONS[STRIKE_DUPLICATE], url)
+        yield MenuOption("同じものを重複して登録していた", LATE_ACTIONS[STRIKE_DUPLICATE], url)
 
 
-def _changes(its: Timeline, line: Sequence[Version]) -> Iterator[Option]:
+def _change_options(its: Timeline, line: Sequence[Version]) -> Iterator[MenuOption]:
     """Yield a "content changes" menu option for the first version in `line` and each later one that a person filed.
 
     Each needs its own option, because a change is drafted from the version in force on its date.
     """
     first, *later = [line[0], *(one for one in line[1:] if not getattr(one, "moved", False))]
     before = f"（{format_date(later[0].valid_from)}より前から）" if later else ""
-    yield Option(f"内容が変わる{before}", its.steps[its.revise], its.url(first, its.revise))
+    yield MenuOption(f"内容が変わる{before}", its.steps[its.revise], its.url(first, its.revise))
     for one in later:
-        yield Option(
+        yield MenuOption(
             f"内容が変わる（{format_date(one.valid_from)}以後）", its.steps[its.revise], its.url(one, its.revise)
         )

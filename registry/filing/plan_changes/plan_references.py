@@ -10,7 +10,7 @@ from nerima_core.history.errors import DomainError
 from nerima_core.organization.models import Department
 from nerima_core.organization.models.departments import successors_on
 from registry.filing.plan_changes.base_model import AbstractPlanChange
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 from registry.filing.timeline import TIMELINES, Plan, Timeline, Version
 
 type Member = dict[str, Any]  # an item of `PlanChange.members`
@@ -70,7 +70,7 @@ def require_unchanged(change: AbstractPlanChange) -> None:
     """Raise PlanGone if one of the request's entries has other versions, dates or another owner than
     when it was made.
     """
-    asked_at = _asked_at(change)
+    asked_at = _requested_at(change)
     for member in change.members:
         timeline = timeline_for(member)
         version = version_for(member)
@@ -79,7 +79,7 @@ def require_unchanged(change: AbstractPlanChange) -> None:
         then = member.get("entry") or _entry_state(timeline, timeline.versions_at(version, asked_at))
         if then["owner"] != now["owner"] and _final_successors(then["owner"]) != _final_successors(now["owner"]):
             raise PlanGone(member["title"], "所管課")
-        filed_again = version.history.filter(history_date__gt=asked_at, status=ActivityStatus.SUBMITTED)
+        filed_again = version.history.filter(history_date__gt=asked_at, status=FilingStatus.SUBMITTED)
         if then["plans"] != now["plans"] or filed_again.exists():
             raise PlanGone(member["title"])
     plans_of(change, change.day)
@@ -96,7 +96,7 @@ def why_outdated(change: AbstractPlanChange) -> str:
 
 def later_writes(change: AbstractPlanChange) -> Iterator[str]:
     """Yield a message for each of the request's versions that was written to after the request, as by a correction."""
-    asked_at = _asked_at(change)
+    asked_at = _requested_at(change)
     for member in change.members:
         writes = version_for(member).history.filter(history_date__gt=asked_at).order_by("history_id")
         if labels := dict.fromkeys(writes.values_list("action_label", flat=True)):
@@ -129,6 +129,6 @@ def _final_successors(department_id: int) -> list[Department]:
     return successors_on(department, date.max) if department else []
 
 
-def _asked_at(change: AbstractPlanChange) -> datetime:
+def _requested_at(change: AbstractPlanChange) -> datetime:
     asked_at: datetime = change.history.earliest("history_id").history_date
     return asked_at

@@ -23,7 +23,7 @@ from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.models import Role
 from nerima_core.organization.models.departments import heir_for
-from nerima_core.organization.paper_approvals import PaperApproval, note_of
+from nerima_core.organization.paper_approvals import PaperApproval, paper_approval_reason
 from registry.filing.plan_changes.base_model import AbstractPlanChange, plan_changes
 from registry.filing.plan_changes.plan_references import (
     member_for,
@@ -53,7 +53,7 @@ MOVE, CALL_OFF = "move_day", "call_off_end"  # the action codes in the entries' 
 LAPSE = "lapse_plan_change"
 
 
-def of_entry(version: Version) -> QuerySet[AbstractPlanChange]:
+def plan_changes_for_entry(version: Version) -> QuerySet[AbstractPlanChange]:
     """Return the plan change requests that name the version's entry and were not withdrawn, newest first."""
     named = Q(members__icontains=f'"{timeline_of(version).key(version)}')
     return plan_changes().filter(named).exclude(status=Status.WITHDRAWN).order_by("-pk")
@@ -74,14 +74,16 @@ def together(plan: Plan, *, calls_off: bool, is_duplicate: bool = False) -> list
         starts = [other for other in others if other.is_start and plan.timeline.rank == 0]
         others = sorted(starts, key=lambda other: other.day, reverse=True)
     else:
-        others = [other for other in others if other.day == plan.day or (calls_off and _is_filed_with(other, plan))]
+        others = [
+            other for other in others if other.day == plan.day or (calls_off and _is_start_of_companion(other, plan))
+        ]
         others = [other for other in others if other.is_start == plan.is_start or not calls_off]
         companions = plan.timeline.companions(plan)
         others += [other for other in companions if other.day == plan.day or calls_off]
     return [plan, *{other.key: other for other in others if other.key != plan.key}.values()]
 
 
-def _is_filed_with(file: Plan, activity: Plan) -> bool:
+def _is_start_of_companion(file: Plan, activity: Plan) -> bool:
     """Return whether the plan `file` is the start of a file that was filed with `activity`, even on a later date."""
     return file.is_start and getattr(file.version, "filed_with", None) == activity.version
 
@@ -141,7 +143,7 @@ def submit_plan_change(
         for stored, member in zip(change.members, plans, strict=True):
             stored.update(is_duplicate=True, title=member.timeline.title(member.version))
     for member in plans:
-        waiting = of_entry(member.version).filter(status__in=HANDED_ON).first()
+        waiting = plan_changes_for_entry(member.version).filter(status__in=HANDED_ON).first()
         if waiting and not _lapse_if_outdated(waiting, actor):
             if (waiting.members, waiting.on, waiting.reason) == (change.members, on, reason):  # a double click
                 return waiting
@@ -171,7 +173,9 @@ def approve_plan_change(
     change = lock_and_authorize(change, actor, action := "approve_plan_change")
     require_unchanged(change)
     return validate_and_save(
-        change, WriteContext(actor, action, note_of(actor, action, change, on_paper)), status=Status.SUBMITTED
+        change,
+        WriteContext(actor, action, paper_approval_reason(actor, action, change, on_paper)),
+        status=Status.SUBMITTED,
     )
 
 

@@ -29,7 +29,7 @@ from registry.filing.states import HANDED_ON
 from registry.filing.timeline import LATE_ACTIONS, STRIKE_DUPLICATE, TIMELINES, Plan
 
 
-def _names_month(day: PartialDate) -> None:
+def _require_month(day: PartialDate) -> None:
     if day.basis in (Precision.YEAR, Precision.FISCAL_YEAR):
         raise forms.ValidationError(
             "年や年度だけでは、日が決まりません。「令和9年6月」のように月まで入力してください。"
@@ -79,7 +79,7 @@ class PlanChangeForm(StepForm):
         if plan.timeline.written_start(plan):
             help_text = "例：R9.4.1。日が未定の場合は「令和9年6月」のように入力します。その月の初日から効力が生じます。"
             self.fields["on"] = PartialDateFormField(
-                label="変更後の日", widget=forms.TextInput(ECHO), help_text=help_text, validators=[_names_month]
+                label="変更後の日", widget=forms.TextInput(ECHO), help_text=help_text, validators=[_require_month]
             )
         for name in ["on"] * calls_off + ["chosen"] * (not others):
             del self.fields[name]

@@ -16,7 +16,7 @@ from registry.filing.procedure import undo_effects
 from registry.filing.procedure.register_interface import PARTS, Register
 from registry.filing.procedure.transitions import register_of
 from registry.filing.procedure.undo_effects import Effect
-from registry.filing.procedure.version_writes import Status, empty_fields, give_way, validate_and_save
+from registry.filing.procedure.version_writes import Status, empty_fields, replace_version, validate_and_save
 from registry.filing.scheduled_notes import version_name
 from registry.filing.states import UNDECIDED
 from registry.filing.timeline import Version, is_same
@@ -138,7 +138,7 @@ def strike_out(register: Register, version: Any, write: WriteContext) -> None:
     for change in reversed(later):
         if not change.moved:
             change.refresh_from_db()
-            give_way(change, change.replaces, write)
+            replace_version(change, change.replaces, write)
     first.refresh_from_db()
     call_off_registration(register, first, write)
 
@@ -195,19 +195,19 @@ def undo_abolition(version: Version, *, reason: str, actor: Actor, alone: bool =
     return register.follow_corrected_end(last, on, write)
 
 
-def drop_move(move: Any, write: WriteContext) -> None:
+def withdraw_moved_version(move: Any, write: WriteContext) -> None:
     """Withdraw a version that changed only the department, and extend the previous version over its period."""
     move.refresh_from_db()
-    give_way(move, move.replaces, write)
+    replace_version(move, move.replaces, write)
 
 
 def _unregister(register: Register, version: Any, moves: list[Any], copies: list[Any], write: WriteContext) -> None:
     since = version.valid_from
     for move in moves:
-        drop_move(move, write)
+        withdraw_moved_version(move, write)
     for copy in copies:
         copy.refresh_from_db()
-        give_way(copy, copy.supersedes, write)
+        replace_version(copy, copy.supersedes, write)
     version.refresh_from_db()
     # A merged copy represents the change that it superseded, so that change is not restored.
     heir = version.replaces if version.pk in register.copies(version) else version.supersedes or version.replaces
@@ -215,11 +215,11 @@ def _unregister(register: Register, version: Any, moves: list[Any], copies: list
     if heir is None:
         validate_and_save(version, write, status=Status.SUBMITTED, valid_from=None, valid_to=None)
         return
-    give_way(version, heir, write, Status.SUBMITTED)
+    replace_version(version, heir, write, Status.SUBMITTED)
     if heir != version.replaces:
         validate_and_save(version, write, replaces=heir)
     register.realign(version, since, write)
-    register.hand_back(version, write)
+    register.reassign_reopened_change(version, write)
 
 
 def _origins(version: Any) -> Iterator[Any]:

@@ -19,7 +19,7 @@ from registry.filing.procedure.register_interface import Register
 from registry.filing.scheduled_notes import scheduled_abolition, scheduled_changes
 from registry.filing.sheets.comment_base import Comment, CommentState
 from registry.filing.sheets.entry_sheet import EntrySheet
-from registry.filing.states import UNDECIDED, ActivityStatus
+from registry.filing.states import UNDECIDED, FilingStatus
 from registry.filing.timeline import Version
 
 
@@ -42,7 +42,7 @@ def buttons_to(pk: int, steps: Mapping[str, Button], allowed: Collection[str]) -
     ]
 
 
-def in_sight(versions: QuerySet, user: User) -> QuerySet:
+def versions_visible_to(versions: QuerySet, user: User) -> QuerySet:
     """Return the versions of one entry that `user` may see, newest first, with those that have no start date on top.
 
     Each is annotated with `under_way`, whether the entry has an undecided version, visible or not, and `has_comments`,
@@ -79,9 +79,9 @@ class EntryPage:
     def __init__(self, user: User, versions: Sequence[Version], day: date, today: date, query: QueryDict) -> None:
         register, compare = self.register, type(self).compare
         self.pending = pending = next((one for one in versions if one.status in UNDECIDED), None)
-        is_submitted = pending is not None and pending.status == ActivityStatus.SUBMITTED
+        is_submitted = pending is not None and pending.status == FilingStatus.SUBMITTED
         self.needs_return = is_submitted and not rules.may(user, register.register)
-        self.registered = registered = [one for one in versions if one.status == ActivityStatus.REGISTERED]
+        self.registered = registered = [one for one in versions if one.status == FilingStatus.REGISTERED]
         in_force = next((one for one in registered if one.in_force(day)), None)
         # A first draft that was withdrawn stays readable for those who could see it.
         first = next((version for version in versions if version.replaces_id is None), versions[0])
@@ -93,8 +93,8 @@ class EntryPage:
         self.entry = EntrySheet(shown, RecordHistory(registered).numbered)
         self.comments = _kept_comments(user, versions, shown)
         self.state = shown.state_on(day)
-        self.is_withdrawn = shown.status == ActivityStatus.WITHDRAWN
-        self.was_registered = self.is_withdrawn and shown.history.filter(status=ActivityStatus.REGISTERED).exists()
+        self.is_withdrawn = shown.status == FilingStatus.WITHDRAWN
+        self.was_registered = self.is_withdrawn and shown.history.filter(status=FilingStatus.REGISTERED).exists()
         self.call_off = shown.call_off if self.was_registered else None
         if self.call_off:
             self.state = shown.status, self.call_off.label
@@ -136,7 +136,7 @@ class EntryPage:
             return {}
         is_returned = self.pending.return_reason and not self.pending.ends_on
         submit_label = "差戻しに対応" if is_returned else _submit_label()
-        is_with_head = self.pending.status == ActivityStatus.AWAITING_HEAD
+        is_with_head = self.pending.status == FilingStatus.AWAITING_HEAD
         review = self.register.approve if is_with_head else self.register.register
         return {
             **({} if self.pending.ends_on else self.editors),

@@ -51,7 +51,7 @@ class DatedForm(StepForm):
         day: date = self.cleaned_data["on"]
         version, is_end = self.version, self.is_end or bool(self.version.ends_on)
         is_new = not (version.replaces_id or version.valid_from)
-        if not is_new and (fault := register_of(version).day_fault(version, day, is_end=is_end)):
+        if not is_new and (fault := register_of(version).date_error(version, day, is_end=is_end)):
             raise ValidationError(fault)
         return day
 
@@ -62,7 +62,7 @@ class AbolitionForm(DatedForm, ReasonForm):
     is_end, field_order = True, ["on", "reason"]
 
 
-def add_start(form: Any, version: Any) -> None:
+def add_change_date_field(form: Any, version: Any) -> None:
     """Add the field `starts_on`, the date on which a change takes effect, to `form` if it is the form of a change."""
     is_change = version.replaces_id if version.valid_from is None else "lock" not in form.fields
     if is_change:

@@ -12,7 +12,7 @@ from django.db.models import Field, ForeignKey, Model
 from django.urls import NoReverseMatch, resolve, reverse
 
 from nerima_core.common.wareki import format_date
-from nerima_core.history.changes import UNREAD_FIELDS, trails_of
+from nerima_core.history.changes import UNLISTED_FIELDS, trails_of
 from nerima_core.history.related_objects import dependants
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
@@ -65,7 +65,7 @@ class Remainder:
     outcome: str = ""  # a sentence on what remains, where the writes do not show it
 
 
-def remainders(user: User, undo: str, scope: Scope) -> list[Remainder]:
+def writes_left_by_undo(user: User, undo: str, scope: Scope) -> list[Remainder]:
     """Return the rows in `scope` with later writes that the action `undo` will not reverse, as far as `user` may see
     them.
 
@@ -100,7 +100,7 @@ def remainders(user: User, undo: str, scope: Scope) -> list[Remainder]:
         # If a change has ended a version, list the change and not the end.
         is_changed = hasattr(row, "replaced_by") and row.replaced_by.filter(valid_from__isnull=False).exists()
         restores = {"valid_to"} if key in resumed or is_changed else set()
-        for write, fields in _lasting(trail, is_later, steps if row in scope.own else (), restores):
+        for write, fields in _writes_still_in_effect(trail, is_later, steps if row in scope.own else (), restores):
             if _view(type(row)) or (write.action in rules.RULES and rules.may(user, write.action)):
                 title = f"{page._meta.verbose_name}：{page}"
                 # A change of status is undone on the proposal.
@@ -133,7 +133,7 @@ def _visible(user: User, given: Iterable[Key]) -> dict[Key, Model]:
     return found
 
 
-def _lasting(
+def _writes_still_in_effect(
     trail: Sequence[HistoryRow],
     is_later: Callable[[HistoryRow | None, HistoryRow], bool],
     steps: Collection[str],
@@ -150,7 +150,7 @@ def _lasting(
     last: dict[Field, tuple[object, HistoryRow]] = {}
     for before, after in zip([None, *trail], trail, strict=False):
         for one in after.tracked_fields:
-            if one.name in UNREAD_FIELDS or _value(before, one) == _value(after, one):
+            if one.name in UNLISTED_FIELDS or _value(before, one) == _value(after, one):
                 continue
             first, _ = last.pop(one, (_value(before, one), None))
             if is_later(before, after):

@@ -5,7 +5,7 @@ from datetime import date
 from django.db.models import Q
 
 from nerima_core.history.versions import in_force_on
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 
 USUAL_STATE = "in_force"
 STATES = {
@@ -24,11 +24,11 @@ def state_conditions(day: date, *, abolished: Q) -> dict[str, Q]:
 
     `abolished` must select the last version of an ended entry.
     """
-    registered = Q(status=ActivityStatus.REGISTERED)
+    registered = Q(status=FilingStatus.REGISTERED)
     return {state: Q(status=state) for state in STATES} | {
         USUAL_STATE: registered & in_force_on(day),
         "coming": registered & Q(valid_from__gt=day),
         "abolished": registered & abolished,
         # A granted request for abolition (廃止) and an undone move are stored as withdrawn, but nobody withdrew them.
-        "withdrawn": Q(status=ActivityStatus.WITHDRAWN, moved=False, ends_on=None),
+        "withdrawn": Q(status=FilingStatus.WITHDRAWN, moved=False, ends_on=None),
     }

@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.history.errors import DomainError
-from nerima_core.history.versions import too_early
+from nerima_core.history.versions import early_end_error
 from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.notices.mail_text import about, named
 from nerima_core.notices.services import tell
@@ -24,8 +24,8 @@ from registry.filing.duplicates import is_nearly_same
 from registry.filing.procedure.version_writes import (
     Status,
     empty_fields,
-    ending_of,
-    give_way,
+    end_columns,
+    replace_version,
     rewrite,
     validate_and_save,
     with_paper_approval,
@@ -130,7 +130,7 @@ class Register(Timeline):
             if any(is_nearly_same(version.name, entry.name) for version in new):
                 yield entry
 
-    def day_fault(self, version: Any, on: date, *, is_end: bool = False) -> str:
+    def date_error(self, version: Any, on: date, *, is_end: bool = False) -> str:
         """Return why the version's entry cannot be changed from `on`, or with `is_end` ended then; "" if it can."""
         today = self.filed_on(version)
         line = lasting(self.line(version), today)
@@ -140,13 +140,13 @@ class Register(Timeline):
         if (end := line[-1].valid_to) and on >= end:
             return f"{format_date(end)}に廃止されます。それより前の日にするか、先に廃止の予定を改めてください。"
         if is_end and today < first and on <= first:
-            return too_early(on, first, today=today) + "開始しない場合は、「変更する」から開始を取りやめます。"
-        return "" if on == first > today and not is_end else too_early(on, first, today=today)
+            return early_end_error(on, first, today=today) + "開始しない場合は、「変更する」から開始を取りやめます。"
+        return "" if on == first > today and not is_end else early_end_error(on, first, today=today)
 
-    def ask_for_day(self, draft: Any, on: date | None) -> None:
+    def set_requested_day(self, draft: Any, on: date | None) -> None:
         """Set the date on which the draft of a change is to take effect, without saving. Raises ValidationError."""
         if draft.replaces_id and on != draft.starts_on:
-            if on and (fault := self.day_fault(draft, on)):
+            if on and (fault := self.date_error(draft, on)):
                 raise ValidationError({"starts_on": f"「{draft.replaces.name}」：{fault}"})
             draft.starts_on = on
 
@@ -162,7 +162,7 @@ class Register(Timeline):
         if version.replaces is None:
             return validate_and_save(version, write, status=Status.REGISTERED, valid_from=on)
         self.lock(version)
-        if fault := self.day_fault(version, on):
+        if fault := self.date_error(version, on):
             raise ValidationError({"on": fault})
         base = version_on(self.line(version), on)
         merges = self.merges(version, on)
@@ -171,9 +171,9 @@ class Register(Timeline):
             self.say(version, values, WriteContext(write.actor, CARRY, ""))
         if base.valid_from == on:
             version.supersedes = None if base.moved else base
-            give_way(base, version, write)
+            replace_version(base, version, write)
         else:
-            ending, blank = ending_of(base)
+            ending, blank = end_columns(base)
             validate_and_save(base, write, **blank | {"valid_to": on})
             for follower in base.replaced_by.filter(status=Status.REGISTERED):
                 validate_and_save(follower, WriteContext(write.actor, CARRY, ""), replaces=version)
@@ -200,7 +200,7 @@ class Register(Timeline):
                 self.model(**columns | {"id": None, "supersedes_id": version.pk}),
                 {**self.content(version), **values},
             )
-            give_way(version, merged, write)
+            replace_version(version, merged, write)
             version = merged
         self.say(version, values, write)
 
@@ -238,7 +238,7 @@ class Register(Timeline):
         """
         old = version.valid_from
         self.before_new_start(version, on)
-        if fault := _start_fault(version, on):
+        if fault := _start_date_error(version, on):
             raise ValidationError({"on": fault})
         if version.replaces is not None:
             validate_and_save(version.replaces, write, valid_to=on)
@@ -251,7 +251,7 @@ class Register(Timeline):
         """Move the entry's abolition to `on`, or remove it if `on` is None. Raises ValidationError."""
         old = last.valid_to or date.max
         last = self.before_new_end(last, on, write) if on else last
-        if on and (fault := too_early(on, last.valid_from, today=timezone.localdate())):
+        if on and (fault := early_end_error(on, last.valid_from, today=timezone.localdate())):
             raise ValidationError({"on": fault})
         self.set_abolition(last, on, reason, write)
         self.realign(last, old, write)
@@ -261,7 +261,7 @@ class Register(Timeline):
 
     def end_again(self, version: Any, day: date, write: WriteContext) -> None:
         last = self.last(version)
-        if last.valid_to or self.day_fault(last, day, is_end=True):
+        if last.valid_to or self.date_error(last, day, is_end=True):
             raise DomainError("その後に、変更または廃止が登録されています。")
         ended = version if hasattr(version, "abolition_reason") else getattr(version, self.identity)
         self.set_end(last, day, ended.history.filter(abolished_on=day).latest("history_id").abolition_reason, write)
@@ -374,14 +374,14 @@ class Register(Timeline):
         """Prepare the entry for an abolition (廃止) on the new date `on`, and return the version that will end then."""
         return last
 
-    def hand_back(self, change: Any, write: WriteContext) -> None:
+    def reassign_reopened_change(self, change: Any, write: WriteContext) -> None:
         """Assign a change whose registration was undone to the department that continues with it."""
 
     def realign(self, version: Any, since: date, write: WriteContext) -> None:
         """Give the entry's versions the right departments from `since` on, after their periods have changed."""
 
 
-def _start_fault(version: Any, on: date) -> str:
+def _start_date_error(version: Any, on: date) -> str:
     redo = "この範囲にない日にするときは、先にその日付を改めるか、登録を取り消してください。"
     if version.replaces is not None and on <= version.replaces.valid_from:
         return f"前の版の効力が始まる{format_date(version.replaces.valid_from)}より後の日にしてください。{redo}"

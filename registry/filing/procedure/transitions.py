@@ -16,7 +16,7 @@ from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.organization import rules
 from nerima_core.organization.locks import lock_parents
 from nerima_core.organization.models import User
-from nerima_core.organization.paper_approvals import PaperApproval, note_of, works_alone
+from nerima_core.organization.paper_approvals import PaperApproval, paper_approval_reason, works_alone
 from registry.filing.procedure.base_model import RegisterVersion
 from registry.filing.procedure.owner_check import require_same_owner
 from registry.filing.procedure.register_interface import Register
@@ -59,7 +59,7 @@ def parts_of(version: RegisterVersion) -> list[Any]:
     return [lead, *companions.filter(status__in=UNDECIDED).select_related("department__parent").order_by("pk")]
 
 
-def ending_with(request: RegisterVersion, on: date | None = None) -> list[Any]:
+def records_ending_with(request: RegisterVersion, on: date | None = None) -> list[Any]:
     """Return the records (記録票) that would end with the activity that `request` asks to abolish (廃止).
 
     The date is `on`, by default the requested one. Returns `[]` for a file's version, or if there is no date.
@@ -91,7 +91,7 @@ def submit[Version: RegisterVersion](version: Version, *, actor: Actor, to: Stat
     Raises NotPermitted, or DomainError if a field that is required today is empty.
     """
     version, parts = _locked(version, actor, "submit")
-    for part in _open_to(actor, "submit", parts, version):
+    for part in _permitted_parts(actor, "submit", parts, version):
         its = register_of(part)
         if not part.ends_on and (labels := its.missing_labels(part)):
             whose = f"{its.noun}「{part.name}」の" if len(parts) > 1 else ""
@@ -116,7 +116,7 @@ def hand_on[Version: RegisterVersion](version: Version, *, actor: Actor) -> Vers
 
     If the actor may approve it, it is approved at once.
     """
-    to_head = goes_to_head(actor, has_records=bool(ending_with(lead_of(version))))
+    to_head = goes_to_head(actor, has_records=bool(records_ending_with(lead_of(version))))
     version = submit(version, actor=actor, to=Status.AWAITING_HEAD if to_head else Status.SUBMITTED)
     return approve(version, actor=actor) if rules.may_on(actor, action(version, "approve"), version) else version
 
@@ -130,8 +130,8 @@ def approve[Version: RegisterVersion](
     Raises NotPermitted or PaperApprovalMissing.
     """
     version, parts = _locked(version, actor, "approve")
-    note = note_of(actor, action(version, "approve"), version, on_paper)
-    for part in _open_to(actor, "approve", parts, version):
+    note = paper_approval_reason(actor, action(version, "approve"), version, on_paper)
+    for part in _permitted_parts(actor, "approve", parts, version):
         write = WriteContext(actor, action(part, "approve"), note)
         validate_and_save(part, write, status=Status.SUBMITTED)
         _keep_comments(part, write)
@@ -247,7 +247,7 @@ def _locked[Version: RegisterVersion](version: Version, actor: Actor, step: str)
     return version, [part for part in parts if part.status in UNDECIDED]
 
 
-def _open_to(actor: Actor, step: str, parts: list[Any], version: RegisterVersion) -> list[Any]:
+def _permitted_parts(actor: Actor, step: str, parts: list[Any], version: RegisterVersion) -> list[Any]:
     """Return `version` and the other `parts` on which the actor may take `step`.
 
     That leaves out parts in another state, and those that a transfer has left with another department.

@@ -10,14 +10,14 @@ from django.dispatch import Signal
 from django.utils import timezone
 
 from nerima_core.history.models import TrackedModel
-from nerima_core.history.versions import too_early
+from nerima_core.history.versions import early_end_error
 from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.organization.models import User
 from nerima_core.organization.paper_approvals import PaperApproval, require_approval, works_alone
-from registry.filing.states import UNNAMED, ActivityStatus
+from registry.filing.states import UNNAMED, FilingStatus
 
 # Both registers store the same states.
-Status = ActivityStatus
+Status = FilingStatus
 ASKS_FOR_END = "廃止の申請は編集できません。内容を変える場合は、取り下げてから改めて申請してください。"
 
 row_rewriting = Signal()  # sent with `row` and `write` before a correction or a transfer overwrites a row's text
@@ -44,7 +44,7 @@ def empty_fields(version: Any, names: Iterable[str]) -> list[str]:
     return [name for name, value in values.items() if value is None or str(value).strip() in ("", UNNAMED)]
 
 
-def ending_of(version: Any) -> tuple[dict[str, Any], dict[str, Any]]:
+def end_columns(version: Any) -> tuple[dict[str, Any], dict[str, Any]]:
     """Return two dicts of the columns that record the version's end: their current values, and their values for no end.
 
     A file's abolition (廃止) is stored on the file, so its versions have only `valid_to`.
@@ -55,12 +55,12 @@ def ending_of(version: Any) -> tuple[dict[str, Any], dict[str, Any]]:
     return {name: getattr(version, name) for name in blank}, blank
 
 
-def give_way(version: Any, heir: Any, write: WriteContext, status: Status = Status.WITHDRAWN) -> None:
+def replace_version(version: Any, heir: Any, write: WriteContext, status: Status = Status.WITHDRAWN) -> None:
     """Take `version` out of force as if it had never applied, give it `status`, and let `heir` cover its period.
 
     If `heir` is the previous version, it is extended. Any other `heir` takes over the version's whole place.
     """
-    place, blank = ending_of(version)
+    place, blank = end_columns(version)
     if heir != version.replaces:
         place |= {"status": Status.REGISTERED, "valid_from": version.valid_from, "replaces": version.replaces}
     followers = list(version.replaced_by.exclude(status=Status.WITHDRAWN).exclude(pk=heir.pk))
@@ -70,14 +70,14 @@ def give_way(version: Any, heir: Any, write: WriteContext, status: Status = Stat
         validate_and_save(follower, write, replaces=heir)
 
 
-def ask_for_end(draft: Any, on: date | None, write: WriteContext, *, since: date | None) -> None:
+def mark_as_abolition_request(draft: Any, on: date | None, write: WriteContext, *, since: date | None) -> None:
     """Make the unsaved `draft` a request for abolition (廃止) on `on`. Does nothing if `on` is None.
 
     `since` is the start of the version to be ended. Raises ValidationError if `on` is too early.
     """
     if on is None:
         return
-    if fault := too_early(on, since, today=timezone.localdate()):
+    if fault := early_end_error(on, since, today=timezone.localdate()):
         raise ValidationError({"on": f"「{draft.replaces.name}」：{fault}"})
     draft.ends_on, draft.end_reason = on, write.reason.strip()
 

@@ -20,7 +20,7 @@ from registry.filing.procedure.forms import (
     UndoAbolitionForm,
     UndoForm,
 )
-from registry.filing.procedure.later_writes import Scope, remainders
+from registry.filing.procedure.later_writes import Scope, writes_left_by_undo
 from registry.filing.procedure.register_interface import Register
 from registry.filing.procedure.version_writes import Status
 from registry.filing.timeline import Version, timeline_of
@@ -40,7 +40,7 @@ class RemaindersMixin(ServiceFormView):
         context = super().get_context_data(**kwargs)
         restored = [row for effect in context.get("effects") or () for row in effect.rows]
         return context | {
-            "remainders": remainders(self.user, self.url_name, replace(self.get_scope(), restored=restored))
+            "remainders": writes_left_by_undo(self.user, self.url_name, replace(self.get_scope(), restored=restored))
         }
 
 

@@ -17,7 +17,7 @@ from registry.filing.procedure.version_writes import Status, validate_and_save
 from registry.filing.states import UNDECIDED
 from registry.filing.timeline import Version, lasting
 
-_ANEW = "必要な場合は、改めて起案してください。"
+_FILE_AGAIN_HINT = "必要な場合は、改めて起案してください。"
 
 
 @transaction.atomic
@@ -51,16 +51,18 @@ def _revive(register: Register, version: Any, write: WriteContext) -> None:
     version = register.locked(version, write)
     last, *earlier = version.history.order_by("-history_id")
     if last.action != register.withdraw:
-        raise UndoBlocked(f"この版は、組織改正、移管または訂正に伴うもので、取り下げられたものではありません。{_ANEW}")
+        raise UndoBlocked(
+            f"この版は、組織改正、移管または訂正に伴うもので、取り下げられたものではありません。{_FILE_AGAIN_HINT}"
+        )
     status = earlier[0].status
-    other_side = _other_side(register, version, status, last.history_user_id, write.actor)
-    if obstacle := other_side or _overtaken(register, version):
+    other_side = _wrong_actor_error(register, version, status, last.history_user_id, write.actor)
+    if obstacle := other_side or _later_change_error(register, version):
         raise UndoBlocked(obstacle)
     validate_and_save(version, write, status=status)
     register.notify(version, "の取下げが取り消されました。", write.actor)
 
 
-def _other_side(register: Register, version: Any, status: str, withdrawer: int | None, actor: Actor) -> str:
+def _wrong_actor_error(register: Register, version: Any, status: str, withdrawer: int | None, actor: Actor) -> str:
     """Return an error message if the withdrawal is for the other side to undo, or else "".
 
     The office may not restore a department's draft, nor a department what the office withdrew.
@@ -76,7 +78,7 @@ def _other_side(register: Register, version: Any, status: str, withdrawer: int |
     return ""
 
 
-def _overtaken(register: Register, version: Any) -> str:
+def _later_change_error(register: Register, version: Any) -> str:
     versions = register.versions(version)
     if versions.filter(status__in=UNDECIDED).exists():
         return "別の変更が手続中です。先にその変更を取り下げてください。"
@@ -85,9 +87,9 @@ def _overtaken(register: Register, version: Any) -> str:
     later = register.model.history.filter(id__in=[one.pk for one in line], history_type="+")
     is_overtaken = later.filter(history_id__gt=version.history.latest("history_id").history_id).exists()
     if is_overtaken or (version.replaces not in line if line else version.replaces):
-        return f"取下げの後に、登録の内容または所管課が変わっています。{_ANEW}"
+        return f"取下げの後に、登録の内容または所管課が変わっています。{_FILE_AGAIN_HINT}"
     if line and (end := line[-1].valid_to) and (version.ends_on or end <= timezone.localdate()):
         return "廃止が登録されています。先に廃止を取り消してください。"
     if (ended := version.department.valid_to) and ended <= timezone.localdate():
-        return f"所管課が、組織改正で廃止されています。{_ANEW}"
+        return f"所管課が、組織改正で廃止されています。{_FILE_AGAIN_HINT}"
     return ""

@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from nerima_core.history.record_history import Chapter
+from nerima_core.history.record_history import VersionSummary
 from nerima_core.history.versions import VersionModel
 from nerima_core.web.sheet_cells import SheetCells, former_texts, read_sheet
 from registry.filing.sheets.lines import SheetLine
@@ -29,14 +29,14 @@ class EntrySheet:
     """
 
     version: VersionModel
-    chapters: Sequence[Chapter]
+    chapters: Sequence[VersionSummary]
     sheet: SheetCells | None = None
     lines: list[SheetLine] = field(default_factory=list)
     answers: list[SheetLine] = field(default_factory=list)
     tables: list[RowTable] = field(default_factory=list)
 
     @property
-    def chapter(self) -> Chapter | None:
+    def chapter(self) -> VersionSummary | None:
         return next((chapter for chapter in self.chapters if chapter.version == self.version), None)
 
     @property

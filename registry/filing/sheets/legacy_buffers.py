@@ -36,7 +36,7 @@ def buffers_of(user: User, editors: Iterable[str]) -> list[tuple[str, FormBuffer
     return [(by_address[address], buffer) for address, buffer in found]
 
 
-def typed_lines(buffer: FormBuffer, stored: BaseForm) -> list[tuple[str, str]]:
+def unsaved_fields(buffer: FormBuffer, stored: BaseForm) -> list[tuple[str, str]]:
     """Return (label, text) for each text field in the buffer whose input differs from the unbound form `stored`."""
     lines = []
     for box in json.loads(buffer.typed).get("fields", []):  # as static/js/buffer.js sends them

@@ -24,7 +24,7 @@ from nerima_core.web.routes import Route
 from registry.filing.sheets.comment_base import SEE_COMMENTS
 from registry.filing.sheets.forms import ReviewForm
 from registry.filing.sheets.lines import PlacedComment, SheetLine
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 from registry.filing.views.filing import FilingView
 
 
@@ -73,7 +73,7 @@ class ReviewView(FilingView):
         return self.own_comment.comment.text if self.own_comment else ""
 
     @property
-    def typed_text(self) -> str:
+    def entered_comment_text(self) -> str:
         """Return the text that the open comment should have: the posted text if it was edited or saved, else the stored
         one.
 
@@ -101,11 +101,13 @@ class ReviewView(FilingView):
     @cached_property
     def review_form(self) -> ReviewForm:
         data = self.request.POST if self.request.method == "POST" else None
-        form = ReviewForm(data, initial=self.kept | {"comment": self._first_words(), "saved_comment": self.saved_text})
+        form = ReviewForm(
+            data, initial=self.kept | {"comment": self._initial_comment_text(), "saved_comment": self.saved_text}
+        )
         form.fields["comment"].widget.attrs |= {"form": "review", "autofocus": data is None}
         return form
 
-    def _first_words(self) -> str:
+    def _initial_comment_text(self) -> str:
         findings = dict(enumerate(self.open_line.findings if self.open_line else [], start=1))
         asked = self.request.GET.get("finding")
         copied = [spot.words for number, (_, spot) in findings.items() if str(number) == asked]
@@ -131,14 +133,14 @@ class ReviewView(FilingView):
         discard.
         """
         review = self.review_form
-        if self.typed_text != self.saved_text:
+        if self.entered_comment_text != self.saved_text:
             review.add_error("comment", "入力中のコメントを、先に保存するか、キャンセルしてください。")
         if review.data.get("return_reason", "").strip():
             review.add_error("return_reason", "差し戻さない場合は、差戻しの理由を空欄にしてください。")
         return super().validate(form) and not review.errors
 
     def finish(self, result: builtins.object) -> builtins.object:
-        self._forget_typed()
+        self._discard_buffered_input()
         return super().finish(result)
 
     def post(self, request: HttpRequest, *args: builtins.object, **kwargs: builtins.object) -> HttpResponse:
@@ -148,13 +150,13 @@ class ReviewView(FilingView):
         review = self.review_form
         if button in ("cancel", "delete"):
             review.fields["comment"].disabled = True  # a discarded comment is not validated
-        self._keep_typed()
+        self._buffer_input()
         with self.refusals_in(review):
             # Check first, because every response carries the current page version, even another tab or a page with
             # errors.
             page_versions.check(request, self.get_shown_rows(), Route.of(self.step_url), self._is_own_comment)
             if review.is_valid():
-                return self._go_on(button)
+                return self._handle_button(button)
         context = self.get_context_data(stale_page=self.stale)
         return render(request, self.get_template_names()[0], context, status=409 if self.stale else 422)
 
@@ -165,7 +167,7 @@ class ReviewView(FilingView):
         """
         return bool(getattr(entry, "written_by_id", None) == vars(entry)["history_user_id"] == self.user.pk)
 
-    def _keep_typed(self) -> None:
+    def _buffer_input(self) -> None:
         sent = self.get_form_class()(**super().get_form_kwargs())
         typed = {name: sent[name].data for name in sent.changed_data if not sent[name].is_hidden}
         if reason := self.review_form["return_reason"].data:
@@ -174,14 +176,14 @@ class ReviewView(FilingView):
         if typed:
             form_buffers.keep(BufferKind.REVIEW, self.user.pk, self.step_url, typed, at=timezone.now())
         else:
-            self._forget_typed()
+            self._discard_buffered_input()
 
-    def _forget_typed(self) -> None:
+    def _discard_buffered_input(self) -> None:
         form_buffers.forget(BufferKind.REVIEW, [self.user.pk], self.step_url)
 
-    def _go_on(self, button: str) -> HttpResponse:
+    def _handle_button(self, button: str) -> HttpResponse:
         review = self.review_form
-        text = {"delete": "", "cancel": self.saved_text}.get(button, self.typed_text)
+        text = {"delete": "", "cancel": self.saved_text}.get(button, self.entered_comment_text)
         others = [placed for placed in self.filing.fresh if placed != self.own_comment]
         reason = review.cleaned_data["return_reason"]
         if button == "return" and not (reason or others or (text and self.open_line)):
@@ -195,8 +197,8 @@ class ReviewView(FilingView):
                     self.send_back(reason or SEE_COMMENTS)
         if button != "return":
             return htmx_redirect(self.request, self._next_place())
-        self._forget_typed()
-        menu_counts.settle(self.request)
+        self._discard_buffered_input()
+        menu_counts.mark_as_step(self.request)
         messages.success(self.request, self.returned_message)
         return htmx_redirect(self.request, self.get_back_url())
 
@@ -231,7 +233,7 @@ def review_view(
     """Return the view of `review_route`, which is the head's or the office's page, by the state of the filing."""
 
     def view(request: HttpRequest, pk: int) -> HttpResponseBase:
-        is_with_head = rows.filter(pk=pk, status=ActivityStatus.AWAITING_HEAD).exists()
+        is_with_head = rows.filter(pk=pk, status=FilingStatus.AWAITING_HEAD).exists()
         return (of_head if is_with_head else of_office)(request, pk=pk)
 
     return view

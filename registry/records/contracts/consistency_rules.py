@@ -11,7 +11,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 from nerima_core.common.wareki import format_date
 from nerima_core.organization import features
 from registry.activities.consistency.relation_types import quoted
-from registry.activities.consistency.rules import Inconsistency, Remedy, lasts, register, remedy
+from registry.activities.consistency.rules import Inconsistency, Remedy, is_in_force_on_or_after, register, remedy
 from registry.activities.models import Dismissal
 from registry.records.consistency_rules import MissingCertificates, RecordRule
 from registry.records.contracts import yearly_contracts
@@ -26,7 +26,7 @@ from registry.records.contracts.follow_ups import (
 from registry.records.models import OutsourcingVersion
 from registry.records.models.renewals import table_url
 from registry.records.models.supervision import REPORT, UNMET, SupervisionEntry
-from registry.records.partners.periods import company_periods, has_other_names, period_with
+from registry.records.partners.periods import company_periods, has_other_names, period_containing
 from registry.records.sheets.kinds import OUTSOURCING, PROVISION
 
 
@@ -39,7 +39,7 @@ class CertificatesWithoutEnd(RecordRule):
     columns = [*RecordRule.columns, "return_certificate_on"]
 
     def may_apply(self, row: OutsourcingVersion, day: date) -> bool:
-        return lasts(row, day) and bool(row.return_certificate_on.start)
+        return is_in_force_on_or_after(row, day) and bool(row.return_certificate_on.start)
 
     def rows(self, day: date) -> QuerySet:
         entered = OutsourcingVersion.history.filter(
@@ -71,7 +71,7 @@ class UnmetChecks(RecordRule):
     code, label, audited_in, is_supervision = "unmet-checks", "改善が未確認", "outsourcings", True
 
     def may_apply(self, row: OutsourcingVersion, day: date) -> bool:
-        return lasts(row, day)
+        return is_in_force_on_or_after(row, day)
 
     def rows(self, day: date) -> QuerySet:
         same = Q(outsourcing=OuterRef("outsourcing"))
@@ -86,7 +86,7 @@ class UnmetChecks(RecordRule):
         unmet = unmet_checks(rows)
         periods = company_periods(row.outsourcing_id for row in rows)
         for row in rows:
-            period = period_with(periods.get(row.outsourcing_id, []), row.pk)
+            period = period_containing(periods.get(row.outsourcing_id, []), row.pk)
             lasting = [sheet for sheet in period.versions if (sheet.valid_to or date.max) > day] if period else [row]
             if lasting[:1] == [row] and (items := unmet[row.pk]):
                 since = min(items.values())
@@ -112,17 +112,17 @@ class LapsedContracts(RecordRule):
     columns = [*RecordRule.columns, "contract_to", "contract_renewal"]
 
     def may_apply(self, row: OutsourcingVersion, day: date) -> bool:
-        return not lasts(row, day) and yearly_contracts.may_run_out(row, day)
+        return not is_in_force_on_or_after(row, day) and yearly_contracts.may_run_out(row, day)
 
     def rows(self, day: date) -> QuerySet:
         settled = Dismissal.objects.filter(rule=MissingCertificates.code, case=OuterRef("pk"), is_undone=False)
-        over = yearly_contracts.candidates(day).filter(valid_to__lte=day, is_superseded=False)
+        over = yearly_contracts.renewal_candidates(day).filter(valid_to__lte=day, is_superseded=False)
         return over.filter(~Exists(settled), ~yearly_contracts.is_requested(), return_certificate_on__start="")
 
     def misfits(self, rows: Sequence[OutsourcingVersion], day: date) -> Iterator[Inconsistency]:
         if not features.is_on("renew_contracts"):
             return
-        for contract in yearly_contracts.with_last_days(rows, day):
+        for contract in yearly_contracts.expiring_contracts(rows, day):
             row = contract.record
             words = (
                 f"契約期間が{format_date(contract.last_day)}に満了し、年度更新が済んでいません。その後も委託は続いていますか。"

@@ -10,7 +10,7 @@ from datetime import date
 from nerima_core.printing.models import SheetLayout
 from registry.records.models import OutsourcingVersion
 from registry.records.models.supervision import UNMET, SupervisionEntry
-from registry.records.partners.periods import company_periods, period_of_fact, period_with
+from registry.records.partners.periods import company_periods, period_containing, period_of_fact
 
 BEFORE_CHOOSING, CLAUSES = "選定前の確認", "契約の条項"
 _LAYOUTS = {"checklist-outsourcing-ward": BEFORE_CHOOSING, "checklist-outsourcing-partner": CLAUSES}
@@ -30,7 +30,9 @@ def unmet_checks(versions: Sequence[OutsourcingVersion]) -> dict[int, dict[str, 
             else:
                 items.pop(check["item"], None)
     return {
-        version.pk: unmet[version.outsourcing_id, period_with(periods.get(version.outsourcing_id, []), version.pk)]
+        version.pk: unmet[
+            version.outsourcing_id, period_containing(periods.get(version.outsourcing_id, []), version.pk)
+        ]
         for version in versions
     }
 

@@ -18,13 +18,13 @@ def copied_term_remarks(record: RecordVersion) -> Iterator[str]:
     if not isinstance(record, OutsourcingVersion) or not record.is_change or record.is_end:
         return
     if record.contract_renewal != Renewal.AUTOMATIC:
-        yield from _last_day(record)
-        yield from _cut_short(record)
-        yield from _of_former_contract(record)
-        yield from _consents(record)
+        yield from _unchanged_end_warnings(record)
+        yield from _early_end_warnings(record)
+        yield from _copied_detail_warnings(record)
+        yield from _copied_consent_warnings(record)
 
 
-def _last_day(record: OutsourcingVersion) -> Iterator[str]:
+def _unchanged_end_warnings(record: OutsourcingVersion) -> Iterator[str]:
     last_day = record.contract_to.end
     if last_day is None or last_day == record.period_to.end:
         return
@@ -36,7 +36,7 @@ def _last_day(record: OutsourcingVersion) -> Iterator[str]:
         )
 
 
-def _cut_short(record: OutsourcingVersion) -> Iterator[str]:
+def _early_end_warnings(record: OutsourcingVersion) -> Iterator[str]:
     last_day = record.contract_to.end
     former = cast(OutsourcingVersion, record.replaces)
     if record.valid_from or last_day is None or record.contract_renewal != Renewal.NONE:
@@ -49,7 +49,7 @@ def _cut_short(record: OutsourcingVersion) -> Iterator[str]:
         )
 
 
-def _of_former_contract(record: OutsourcingVersion) -> Iterator[str]:
+def _copied_detail_warnings(record: OutsourcingVersion) -> Iterator[str]:
     first_day = record.contract_from.start
     if first_day is None:
         return
@@ -63,7 +63,7 @@ def _of_former_contract(record: OutsourcingVersion) -> Iterator[str]:
         )
 
 
-def _consents(record: OutsourcingVersion) -> Iterator[str]:
+def _copied_consent_warnings(record: OutsourcingVersion) -> Iterator[str]:
     advice = "その日付に修正してください。"
     if record.valid_from:
         advice = "「契約内容を登録」で、その日付を入力してください。"

@@ -13,10 +13,10 @@ from nerima_core.common.wareki import format_date
 from registry.activities.consistency.relation_types import quoted
 from registry.activities.consistency.rules import Cause, Inconsistency, remedy
 from registry.records.consistency_rules import RecordRule
-from registry.records.contracts.services.contracts import open_fields
+from registry.records.contracts.services.contracts import empty_contract_fields
 from registry.records.models import OutsourcingVersion, Proposal, ProvisionVersion, Renewal
-from registry.records.partners.names import PartnerBook
-from registry.records.partners.periods import company_periods, period_with
+from registry.records.partners.names import PartnerIndex
+from registry.records.partners.periods import company_periods, period_containing
 from registry.records.partners.replacements import labels_of
 from registry.records.register.facts import RECENT
 from registry.records.states import Status
@@ -64,7 +64,7 @@ class UnsignedContracts(RecordRule):
         for row in rows:
             if row.partner_is_open:
                 continue
-            labels = labels_of(open_fields(row, ["contract_number", "clauses_signed_on"]))
+            labels = labels_of(empty_contract_fields(row, ["contract_number", "clauses_signed_on"]))
             words = f"「{row.partner_name}」との契約の{labels}が、登録されていません。"
             enter = remedy("契約内容を登録", "record_contract", row, self.kind)
             yield Inconsistency(self, row, words, [row.valid_from], row.valid_from, [enter], cause=cause)
@@ -176,14 +176,14 @@ class LeftSubcontractors(RecordRule):
         versions = versions.only("outsourcing", "valid_from", "valid_to", "subcontracts")
         by_end = {(version.outsourcing_id, version.valid_to): version for version in versions}
         by_contract = company_periods(contracts)
-        book = PartnerBook()
+        book = PartnerIndex()
         cause = Cause(self.code, "再委託先の返還・廃棄が未確認の外部委託")
         for row in rows:
             former = by_end.get((row.outsourcing_id, row.valid_from))
             periods = by_contract.get(row.outsourcing_id, [])
             if former is None or former.last_day is None:
                 continue
-            if period_with(periods, former.pk) is not period_with(periods, row.pk):
+            if period_containing(periods, former.pk) is not period_containing(periods, row.pk):
                 continue
             staying = {book.key(line["name"]) for line in row.subcontracts}
             if left := sorted({line["name"] for line in former.subcontracts if book.key(line["name"]) not in staying}):

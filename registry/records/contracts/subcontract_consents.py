@@ -25,7 +25,7 @@ def _is_of_contract_before(sheet: OutsourcingVersion, first_day: date) -> bool:
     return last_day < first_day and sheet.contract_from.start != first_day
 
 
-def open_consents(record: OutsourcingVersion) -> dict[str, int]:
+def missing_consent_fields(record: OutsourcingVersion) -> dict[str, int]:
     """Return a dict from form field name to row index for the subcontracts with no consent date under this contract."""
     copied = copied_consents(record)
     return {

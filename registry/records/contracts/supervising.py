@@ -16,7 +16,7 @@ from registry.records.contracts.inspections import INSPECTION, of_current_compan
 from registry.records.contracts.services.supervision import SUPERVISED, decided_on, is_supervised
 from registry.records.models import SUPERVISION_KINDS, RecordVersion, SupervisionEntry
 from registry.records.models.supervision import REVIEW
-from registry.records.partners.periods import CompanyPeriod, company_periods, period_of_fact, period_with
+from registry.records.partners.periods import CompanyPeriod, company_periods, period_containing, period_of_fact
 from registry.records.register.responsible_departments import holder_name
 from registry.records.sheets.kinds import KINDS, OUTSOURCING, RecordKind, kind_of
 
@@ -94,7 +94,7 @@ def _part(record: RecordVersion, entries: Iterable[SupervisionEntry], periods: l
     since = review_start(_reviewed(record))
     until = decided_on(record) if record.valid_from else None
     own = [entry for entry in entries if getattr(entry, name) == pk and (since is None or entry.on >= since)]
-    company = period_with(periods, record.replaces_id)
+    company = period_containing(periods, record.replaces_id)
     own = [entry for entry in own if period_of_fact(periods, entry.contract_version_id, entry.on) is company]
     own = [entry for entry in own if entry.on <= (until or date.max)]
     return EarlierPart(record, kind_of(record), since, own, until)

@@ -38,7 +38,7 @@ class DueContracts:
         return table_url(self.department)
 
 
-def _not_with_the_head(due: DueContracts) -> DueContracts:
+def _without_contracts_awaiting_approval(due: DueContracts) -> DueContracts:
     if due.batch is None or due.batch.status == BatchStatus.DRAFT:
         return due
     chosen = set(due.batch.lines.exclude(choice=RenewalChoice.NONE).values_list("record", flat=True))
@@ -63,7 +63,7 @@ class ContractsToRenew(TaskSource):
     kept_with = code
 
     def rows(self) -> QuerySet:
-        return yearly_contracts.candidates(self.day)
+        return yearly_contracts.renewal_candidates(self.day)
 
     def read(self, rows: QuerySet) -> list[DueContracts]:
         heirs: dict[Department, Department] = {}
@@ -76,7 +76,7 @@ class ContractsToRenew(TaskSource):
             DueContracts(department, contracts, yearly_contracts.open_batch(department, self.day))
             for department, contracts in found.items()
         ]
-        return [item for item in map(_not_with_the_head, items) if item.contracts]
+        return [item for item in map(_without_contracts_awaiting_approval, items) if item.contracts]
 
     def task(self, row: DueContracts) -> Task:
         state = row.batch.shown_state if row.batch else ("waiting", "未入力")

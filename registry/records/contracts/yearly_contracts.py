@@ -29,7 +29,14 @@ from registry.records.models import (
     RenewalLine,
 )
 from registry.records.models.record_versions import end_in_effect
-from registry.records.models.renewals import OPEN, BatchStatus, RenewalChoice, holding_lines, is_followed, is_held
+from registry.records.models.renewals import (
+    OPEN,
+    BatchStatus,
+    RenewalChoice,
+    has_change_or_end,
+    is_held,
+    lines_with_batch_drafts,
+)
 from registry.records.register import facts
 from registry.records.register.services.revisions import NEW_TERM, set_start
 from registry.records.review.comparing import between
@@ -66,15 +73,15 @@ class Contract:
         return first, date(first.year + 1, first.month, 1) + (first.day - 2) * _DAY
 
 
-def candidates(day: date) -> QuerySet[OutsourcingVersion]:
+def renewal_candidates(day: date) -> QuerySet[OutsourcingVersion]:
     """Return the outsourcing versions that may be due for renewal around `day`; `due` narrows them further.
 
     Excluded are versions that ended over a year ago, have a change or an end filed, or are confirmed to end.
     """
-    return _running_out(day).filter(~is_followed(OutsourcingVersion))
+    return _running_out(day).filter(~has_change_or_end(OutsourcingVersion))
 
 
-def pending(day: date) -> QuerySet[OutsourcingVersion]:
+def pending_renewals(day: date) -> QuerySet[OutsourcingVersion]:
     """Return the expiring outsourcing versions whose change or end is undecided, or whose renewal awaits approval."""
     return _running_out(day).filter(is_requested())
 
@@ -83,7 +90,7 @@ def is_requested() -> Q:
     """Return a filter for versions whose change or end is undecided, or whose renewal awaits the department head."""
     undecided = OutsourcingVersion.objects.filter(replaces=OuterRef("pk"), status__in=UNDECIDED, valid_from=None)
     lines = RenewalLine.objects.filter(record=OuterRef("pk"), batch__status=BatchStatus.AWAITING_HEAD)
-    awaits_head = Exists(lines.exclude(choice=RenewalChoice.NONE)) & ~is_followed(OutsourcingVersion)
+    awaits_head = Exists(lines.exclude(choice=RenewalChoice.NONE)) & ~has_change_or_end(OutsourcingVersion)
     return Q(Exists(undecided.exclude(end_in_effect()).exclude(is_held())) | awaits_head)
 
 
@@ -91,14 +98,14 @@ def undecided(records: Iterable[OutsourcingVersion], day: date) -> set[int]:
     """Return the pks of the expiring `records` whose renewal or end has not yet been entered or decided."""
     if not features.is_on("renew_contracts"):
         return set()
-    keys = [contract.record.pk for contract in with_last_days(records, day)]
-    return set((candidates(day) | pending(day)).filter(pk__in=keys).values_list("pk", flat=True))
+    keys = [contract.record.pk for contract in expiring_contracts(records, day)]
+    return set((renewal_candidates(day) | pending_renewals(day)).filter(pk__in=keys).values_list("pk", flat=True))
 
 
 def may_run_out(record: OutsourcingVersion, day: date) -> bool:
     """Return whether the record's own fields allow it to be due for renewal, without a query.
 
-    False means that it is in neither `candidates` nor `pending`.
+    False means that it is in neither `renewal_candidates` nor `pending_renewals`.
     """
     if record.valid_from is None or record.contract_renewal == Renewal.NONE:
         return False
@@ -143,12 +150,12 @@ def runs_out_for_renewal(day: date) -> Q:
 def due(rows: QuerySet[OutsourcingVersion], day: date) -> list[Contract]:
     """Return a Contract for each of `rows` that expires soon or has expired, earliest first, in one query.
 
-    `rows` should come from `candidates`.
+    `rows` should come from `renewal_candidates`.
     """
-    return with_last_days(rows.select_related("proposal__department__parent", "transferred_to__parent"), day)
+    return expiring_contracts(rows.select_related("proposal__department__parent", "transferred_to__parent"), day)
 
 
-def with_last_days(records: Iterable[OutsourcingVersion], day: date) -> list[Contract]:
+def expiring_contracts(records: Iterable[OutsourcingVersion], day: date) -> list[Contract]:
     """Return a Contract for each already loaded record that expires soon or has expired, earliest first."""
     found = [Contract(record, last) for record in records if (last := _last_day(record, day))]
     return sorted(found, key=lambda one: (one.last_day, one.record.activity_number, one.record.pk))
@@ -183,7 +190,7 @@ def _ends_a_year(day: date) -> bool:
 def contracts_of(department: Department, day: date) -> list[Contract]:
     """Return the contracts due for renewal in the department and in the departments whose work it took over."""
     owned = OutsourcingVersion.owned_by(with_predecessors([department.pk], day=day))
-    return due(candidates(day).filter(owned), day)
+    return due(renewal_candidates(day).filter(owned), day)
 
 
 def awaiting_renewal(record: RecordVersion, day: date) -> Contract | None:
@@ -193,7 +200,7 @@ def awaiting_renewal(record: RecordVersion, day: date) -> Contract | None:
     """
     if not (isinstance(record, OutsourcingVersion) and record.outsourcing_id and features.is_on("renew_contracts")):
         return None
-    return next(iter(due(candidates(day).filter(outsourcing=record.outsourcing_id), day)), None)
+    return next(iter(due(renewal_candidates(day).filter(outsourcing=record.outsourcing_id), day)), None)
 
 
 def possible_successors(contracts: Collection[Contract]) -> dict[int, OutsourcingVersion]:
@@ -263,7 +270,7 @@ def holding_batch(proposal: Proposal, records: Iterable[RecordVersion]) -> Renew
     """Return the open renewal batch with which this draft proposal goes to the department head, or None."""
     if not any(isinstance(record, OutsourcingVersion) and record.is_change for record in records):
         return None
-    line = holding_lines().filter(proposal=proposal).select_related("batch").first()
+    line = lines_with_batch_drafts().filter(proposal=proposal).select_related("batch").first()
     return line.batch if line else None
 
 
@@ -297,7 +304,7 @@ def _entered_on(sheet: RecordVersion, line: RenewalLine) -> list[ChangedFact]:
     return [ChangedFact(f"{label}の{cell.label}", cell.before, cell.after) for cell in entered]
 
 
-def later_outcomes(lines: Collection[RenewalLine]) -> dict[int, str]:
+def ineffective_line_reasons(lines: Collection[RenewalLine]) -> dict[int, str]:
     """Return a dict from line pk to the reason why the sheet created by its approval will never take effect."""
     filed = {(line.proposal_id, line.record.outsourcing_id): line.pk for line in lines if line.proposal_id}
     in_its_place = OutsourcingVersion.objects.filter(
@@ -314,7 +321,7 @@ def later_outcomes(lines: Collection[RenewalLine]) -> dict[int, str]:
     }
 
 
-def note_exclusions(lines: Collection[RenewalLine], department: Department, day: date) -> None:
+def set_exclusions(lines: Collection[RenewalLine], department: Department, day: date) -> None:
     """Set each line's `exclusion` to the reason why it cannot be approved for `department`, or to "". Does not save.
 
     A line also loses its linkage if that was filed separately meanwhile, or its sheet was removed from the draft.
@@ -364,7 +371,7 @@ def digest(shown: object) -> str:
     return f"{crc32(repr(shown).encode()):08x}"
 
 
-def version_part(line: RenewalLine, changes: Mapping[int, list[ChangedFact]]) -> str:
+def line_version_token(line: RenewalLine, changes: Mapping[int, list[ChangedFact]]) -> str:
     """Return the renewal line's part of the token by which a stale approval page is detected.
 
     It is the pk for an excluded line, "pk.digest" for a line with changes, a draft or a linkage, and otherwise "".
@@ -375,7 +382,7 @@ def version_part(line: RenewalLine, changes: Mapping[int, list[ChangedFact]]) ->
     return str(line.pk) if line.exclusion else ""
 
 
-def version_of(
+def batch_version_token(
     batch: RenewalBatch, lines: Collection[RenewalLine], changes: Mapping[int, list[ChangedFact]] | None = None
 ) -> str:
     """Return a token for the batch as the department head sees it, by which a stale approval page is detected.
@@ -383,4 +390,4 @@ def version_of(
     It covers the batch's `lock`, which lines are excluded, and their `changes_of`.
     """
     changes = changes_of(lines, timezone.localdate()) if changes is None else changes
-    return "-".join([str(batch.lock), *filter(None, (version_part(line, changes) for line in lines))])
+    return "-".join([str(batch.lock), *filter(None, (line_version_token(line, changes) for line in lines))])

@@ -5,7 +5,7 @@ from django.urls import reverse
 from nerima_core.organization import features, rules
 from nerima_core.organization.models import User
 from registry.activity_filing.change_choices import ChoiceGroup
-from registry.activity_filing.facts import current
+from registry.activity_filing.facts import current_versions
 from registry.records.models import RecordVersion
 from registry.records.models.record_versions import under_way
 from registry.records.sheets.kinds import KINDS, RecordKind
@@ -22,7 +22,7 @@ def _choices(kind: RecordKind, user: User) -> list[tuple[str, str]]:
     changing = kind.model.objects.filter(under_way()).exclude(**{kind.identity: None}).values(kind.identity)
     rows = kind.model.objects.filter(valid_from__isnull=False, is_superseded=False, ends_on=None)
     rows = rules.permitted(rows.exclude(**{f"{kind.identity}__in": changing}), user, "revise_record")
-    records = current(rows.defer(*kind.long_texts), f"{kind.identity}_id")
+    records = current_versions(rows.defer(*kind.long_texts), f"{kind.identity}_id")
     choices = [(reverse("revise_record", args=[kind, record.pk]), _name_of(record, kind)) for record in records]
     return sorted(choices, key=lambda choice: choice[1])
 

@@ -27,14 +27,14 @@ def _finding(result: Checked, checks: Checks, parts: Sequence[RecordVersion | Pa
     mends = places(result, checks.reading, may_edit=True)
     return Finding(
         result.rule.name,
-        "\n".join(_words(result)),
+        "\n".join(_message_lines(result)),
         Level.STOP if result.is_stop else Level.WARNING,
         tuple(_spots(result, checks, parts)) if mends else (),
         mends[0].url if mends else "",
     )
 
 
-def _words(result: Checked) -> Iterator[str]:
+def _message_lines(result: Checked) -> Iterator[str]:
     yield result.words
     if finding := result.finding:
         yield from finding.lines

@@ -182,7 +182,7 @@ class ChangeForm(CellForm):
             self.form[name].label = "変更する日" if getattr(record, name) else _OTHER_PERIOD[name]
             self.form[name].help_text = _FROM_THIS_DAY + present
 
-    def _refuse_moved_start(self, start: PartialDate) -> None:
+    def _reject_moved_start(self, start: PartialDate) -> None:
         given = self.form.cleaned_data
         for name in given.keys() & _STARTS:
             if given[name] and given[name].start not in (start.start, getattr(self.record, name).start):
@@ -217,7 +217,7 @@ class ChangeForm(CellForm):
     def is_valid(self) -> bool:
         is_valid = super().is_valid()
         if is_valid and self.coming_start:
-            self._refuse_moved_start(self.coming_start)
+            self._reject_moved_start(self.coming_start)
         if is_valid and not (self.changed_values or self.changed_answers):
             self.form.add_error(None, UNTOUCHED)
         elif self.form.is_valid() and self.starts_on is None:

@@ -30,7 +30,7 @@ def unsaved_text(user: User, record: RecordVersion) -> legacy_buffers.UnsavedTex
     typed = [line for line in typed_in(buffered) if line not in stored_lines]
     saved_at = buffer.saved_at
     for _, retyped in legacy_buffers.buffers_of(user, [_editor(record)]):
-        typed += legacy_buffers.typed_lines(retyped, stored)
+        typed += legacy_buffers.unsaved_fields(retyped, stored)
         saved_at = max(saved_at, retyped.saved_at)
     return legacy_buffers.UnsavedText(
         list(dict.fromkeys(typed)), saved_at, reverse("discard_buffer", args=[kind, record.pk])

@@ -3,11 +3,11 @@
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
-from nerima_core.history.approvals import Line, as_returned
+from nerima_core.history.approvals import Line, states_at_last_return
 from registry.filing.sheets.filing_page import Filing
 from registry.filing.sheets.lines import SheetLine
 from registry.filing.sheets.tabs import FilingSheet
-from registry.records.filings.comments import OWN, place_comments
+from registry.records.filings.comments import PROPOSAL_LINE_PREFIX, place_comments
 from registry.records.filings.findings import findings_of
 from registry.records.filings.links import part_url
 from registry.records.filings.sheets import PaperSheet, RecordSheet
@@ -26,7 +26,7 @@ def filing_of(checks: Checks, comments: Sequence[ReviewComment], submission: Seq
     records = list(checks.reading.records)
     papers = [reading.paper for reading in checks.reading.papers]
     may_edit = proposal.status == Status.DRAFT
-    returned = as_returned(records, _returns(proposal))
+    returned = states_at_last_return(records, _return_actions(proposal))
     sheets: list[FilingSheet] = []
     for record, label in zip(records, labels_of(records), strict=True):
         sheets.append(RecordSheet(record, records, returned=returned.get(record), may_edit=may_edit))
@@ -46,7 +46,7 @@ def filing_of(checks: Checks, comments: Sequence[ReviewComment], submission: Seq
     )
 
 
-def _returns(proposal: Proposal) -> list[str]:
+def _return_actions(proposal: Proposal) -> list[str]:
     """Return the audit trail actions that count as returning the proposal, for its current reviewer.
 
     Once it is submitted, a return by the department head is left out, because the office never saw that state.
@@ -69,6 +69,13 @@ def labels_of(records: Sequence[RecordVersion]) -> Iterator[str]:
 def _own_lines(proposal: Proposal) -> list[SheetLine]:
     editor = f"{part_url(proposal)}?checking=1"
     return [
-        SheetLine(f"{OWN}title", "案件の件名", proposal.title, url=f"{editor}#id_title", is_minor=True),
-        SheetLine(f"{OWN}filing_reason", "起案の理由", proposal.filing_reason, url=f"{editor}#id_filing_reason"),
+        SheetLine(
+            f"{PROPOSAL_LINE_PREFIX}title", "案件の件名", proposal.title, url=f"{editor}#id_title", is_minor=True
+        ),
+        SheetLine(
+            f"{PROPOSAL_LINE_PREFIX}filing_reason",
+            "起案の理由",
+            proposal.filing_reason,
+            url=f"{editor}#id_filing_reason",
+        ),
     ]

@@ -14,7 +14,7 @@ from registry.records.sheets.kinds import LINKAGE, kind_of
 
 # A comment is stored under a form field's name. These two form fields have differently named model fields.
 _COLUMNS = {"criterion": "criterion_type", "contractor": "partner_name"}
-CHOICE = "choice-"  # name prefix of a comment on an answer that has no model field
+CHOICE_PREFIX = "choice-"  # name prefix of a comment on an answer that has no model field
 CHANGE_DAY = "change_day"  # name of a comment on a change's effective date, if no cell prints that
 # Fields into which the chosen answers write their sentences, one per line.
 SENTENCE_FIELDS = ("protection", "demanded_measures", "linkage_form")
@@ -40,8 +40,8 @@ def column_of(field: str) -> str:
 
 def query_for(record: RecordVersion, name: str) -> dict[str, str]:
     """Return the URL query parameters that open the question to which a comment stored under `name` refers."""
-    if name.startswith(CHOICE):
-        return {"question": name.removeprefix(CHOICE)}
+    if name.startswith(CHOICE_PREFIX):
+        return {"question": name.removeprefix(CHOICE_PREFIX)}
     if name == CHANGE_DAY:
         return {"day": "1"}
     return {"field": name} if column_of(name) in kind_of(record).editable else {"cell": name}

@@ -11,12 +11,12 @@ from nerima_core.organization.locks import lock_and_authorize
 from registry.filing.sheets.comment_base import CommentState
 from registry.filing.sheets.comment_services import store_reply
 from registry.filing.sheets.overwrite_check import version_to_change
-from registry.records.filings.comments import without_other_mends
-from registry.records.filings.question_groups import CHOICE, SENTENCE_FIELDS, column_of
+from registry.records.filings.comments import lines_for_comment
+from registry.records.filings.question_groups import CHOICE_PREFIX, SENTENCE_FIELDS, column_of
 from registry.records.interview.cells import all_questions, cell_of
 from registry.records.interview.forms import PageArguments
 from registry.records.interview.services import answer_questions
-from registry.records.linked_contracts.changes import change_with, follow_days
+from registry.records.linked_contracts.changes import add_paired_change, sync_paired_dates
 from registry.records.models import Proposal, RecordVersion, ReviewComment
 from registry.records.proposals.services.drafting import CHANGE_SUFFIX
 from registry.records.proposals.services.locks import lock_proposal, lock_record, locked_record
@@ -38,9 +38,9 @@ def answer_cell(record: RecordVersion, *, page: PageArguments, actor: Actor, wit
     before = {comment: _commented_values(comment, waiting) for comment in waiting}
     former = lock_record(record) if record.is_change else record
     remaining = answer_questions(record, **arguments, actor=actor)
-    follow_days(former, actor=actor)
+    sync_paired_dates(former, actor=actor)
     if with_pair:
-        change_with(record, actor=actor)
+        add_paired_change(record, actor=actor)
     for comment in waiting.all():
         if _commented_values(comment, before) != before[comment]:
             comment.store_as(actor, action="answer_comments", state=CommentState.DONE)
@@ -52,10 +52,10 @@ def _commented_values(comment: ReviewComment, waiting: Iterable[ReviewComment]) 
     if record is None or record.is_end:
         return []
     name = column_of(comment.field)
-    if name.startswith(CHOICE):
-        return [question.answer(record) for question in all_questions(record) if CHOICE + question.key == name]
+    if name.startswith(CHOICE_PREFIX):
+        return [question.answer(record) for question in all_questions(record) if CHOICE_PREFIX + question.key == name]
     if name in SENTENCE_FIELDS:
-        return [without_other_mends(getattr(record, name), comment, record, waiting)]
+        return [lines_for_comment(getattr(record, name), comment, record, waiting)]
     cell = cell_of(record, name) if name in kind_of(record).editable else name
     if not cell:
         return [getattr(record, name, None)]
@@ -104,7 +104,7 @@ def revise_cell(
     on_draft["lock"] = draft.lock
     answer_questions(draft, **on_draft, actor=actor)
     if with_pair:
-        change_with(draft, actor=actor)
+        add_paired_change(draft, actor=actor)
     return proposal
 
 

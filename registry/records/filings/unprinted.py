@@ -7,10 +7,10 @@ from typing import cast
 from nerima_core.common.wareki import format_date
 from registry.filing.sheets.lines import SheetLine
 from registry.records.filings.links import question_url
-from registry.records.filings.question_groups import CHANGE_DAY, CHOICE, day_field
+from registry.records.filings.question_groups import CHANGE_DAY, CHOICE_PREFIX, day_field
 from registry.records.interview.cells import all_questions, cell_of, printing_cells, question_of
 from registry.records.interview.question_definitions import Question
-from registry.records.interview.steps import applies, follows
+from registry.records.interview.steps import applies, shares_answer
 from registry.records.models import RecordVersion
 from registry.records.review.comparing import text_of
 from registry.records.sheets.data_categories import FIELDS as CATEGORIES
@@ -36,7 +36,10 @@ def unprinted_lines(
             SheetLine("ends_on", "終了する日", format_date(cast(date, record.ends_on)), url=url),
             SheetLine("reason", "終了の理由", record.end_reason, url=url),
         ]
-    lines = [*_fields(record, records, printed, earlier), *_choices(record, records, printed, earlier)]
+    lines = [
+        *_unprinted_field_lines(record, records, printed, earlier),
+        *_unprinted_choice_lines(record, records, printed, earlier),
+    ]
     # Only a linkage has a cell for the day of a change. The other sheets begin their period on that day.
     if record.is_change and record.valid_from is None and "changed_on" not in printed:
         day = written(getattr(record, day_field(record)))
@@ -44,7 +47,7 @@ def unprinted_lines(
     return lines
 
 
-def _fields(
+def _unprinted_field_lines(
     record: RecordVersion, records: Sequence[RecordVersion], printed: Collection[str], earlier: Earlier
 ) -> Iterator[SheetLine]:
     kind = kind_of(record)
@@ -64,19 +67,19 @@ def _fields(
             yield line
 
 
-def _choices(
+def _unprinted_choice_lines(
     record: RecordVersion, records: Sequence[RecordVersion], printed: Collection[str], earlier: Earlier
 ) -> Iterator[SheetLine]:
     for question in all_questions(record):
         if not question.choices or not applies(question, record, records) or question.cell in printed:
             continue
-        sharing = _sharing(record, records, question)
+        sharing = _sheets_sharing_answer(record, records, question)
         if any(_prints_sentence(other, question) for other in sharing):
             continue
         if question.per_filing and record.valid_from:
             continue  # the answer applied only to the filing that created this version
         url = question_url(record, question=question.key)
-        line = SheetLine(CHOICE + question.key, question.label, question.words(record), url=url)
+        line = SheetLine(CHOICE_PREFIX + question.key, question.label, question.words(record), url=url)
         if not record.valid_from and any(_has_sentence(other, question) for other in sharing):
             line.note = "この回答から作成した文は、書き換えられています。回答が記録票の記載と合うか確認してください。"
         former = [(label, question.words(version)) for label, version in earlier if not question.per_filing]
@@ -84,10 +87,12 @@ def _choices(
         yield line
 
 
-def _sharing(record: RecordVersion, records: Sequence[RecordVersion], question: Question) -> list[RecordVersion]:
+def _sheets_sharing_answer(
+    record: RecordVersion, records: Sequence[RecordVersion], question: Question
+) -> list[RecordVersion]:
     """Return the record, and the sheets of other kinds that share its answer to the question."""
     others = [other for other in records if type(other) is not type(record)]
-    return [record, *(other for other in others if follows(record, other, question))]
+    return [record, *(other for other in others if shares_answer(record, other, question))]
 
 
 def _has_sentence(record: RecordVersion, question: Question) -> bool:

@@ -34,7 +34,7 @@ class ActivityReference:
         return self.activity_id or name_key(self.name)
 
 
-class BusinessBook:
+class ActivityLookup:
     """An index of all registered activities by number and by current and former names, loaded in one query."""
 
     def __init__(self) -> None:

@@ -9,7 +9,7 @@ from typing import Any
 from django.db.models import TextChoices
 
 from nerima_core.common.plausibility.kinds import ValueKind
-from nerima_core.common.row_fields import Column, checked
+from nerima_core.common.row_fields import Column, clean_rows
 from nerima_core.common.tables.cp932 import same_text
 from nerima_core.common.text import name_key
 from nerima_core.common.values import Read, dates, names
@@ -28,7 +28,7 @@ from nerima_core.exchange.cells import (
 )
 from nerima_core.exchange.departments import DepartmentName
 from nerima_core.exchange.drafts import Remark
-from registry.records.importing.activity_lookup import ActivityReference, BusinessBook
+from registry.records.importing.activity_lookup import ActivityLookup, ActivityReference
 from registry.records.importing.services.legacy_import import bare_consultation_number
 from registry.records.models import Ground
 from registry.records.partners.names import partner_key
@@ -39,7 +39,7 @@ _NONE = {"なし", "無", "無し"}
 _SHOWN = 60  # most characters of a cell quoted in a message
 
 
-def _same_words(old: str | None, new: str, encoding: str) -> bool:
+def _same_normalized_text(old: str | None, new: str, encoding: str) -> bool:
     return same_text(plain(old), new, encoding) or spelling_key(old) == spelling_key(new)
 
 
@@ -49,7 +49,7 @@ class NormalizedText(Text):
     takes_parts = True
 
     def same(self, old: Any, new: Any) -> bool:
-        return _same_words(old, new, self.encoding)
+        return _same_normalized_text(old, new, self.encoding)
 
 
 class PartnerName(Name):
@@ -80,7 +80,7 @@ class PartnerName(Name):
         return name
 
     def doubt(self, text: str) -> str:
-        return names.party_doubt(plain(text))
+        return names.party_name_warning(plain(text))
 
     def same(self, old: Any, new: Any) -> bool:
         """Return whether `old` and `new` are spellings of the same partner name."""
@@ -158,27 +158,27 @@ class End(Date):
     def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> PartialDate:
         """Return the end date, or a blank date for an open-ended record."""
         text = plain(value)
-        if (rest := dates.no_end(text)) is not None:
+        if (rest := dates.open_end_note(text)) is not None:
             end = self.used(Read(BLANK, rest), draft)
         else:
-            end = super().clean(_after_start(text, draft), row, draft=draft)
+            end = super().clean(_expand_relative_end(text, draft), row, draft=draft)
         of_the_period: PartialDate = draft.values.get("end", BLANK) if draft else BLANK
         if end and of_the_period and not self.same(of_the_period, end):
             raise ValueError(f"期間の欄にある末日（{of_the_period}）と異なります。どちらかに合わせてください。")
         return end or of_the_period
 
 
-def _after_start(text: str, draft: Any) -> str:
+def _expand_relative_end(text: str, draft: Any) -> str:
     """Expand an end that is relative to the row's start (「9月30日」, 「1年間」) to a full date; return other text
     unchanged.
     """
     words = (dates.split_period(text) or ("", text))[1].removesuffix("まで")
     if draft and draft.values.get("start") and _WITHOUT_YEAR.fullmatch(words.strip()):
-        return dates.end_after(draft.values["start"], words).text
+        return dates.parse_period_end(draft.values["start"], words).text
     return text
 
 
-def start_in(text: Any) -> PartialDate:
+def parse_date_or_blank(text: Any) -> PartialDate:
     """Return the date in a start cell, or a blank date if it cannot be read. The cell's widget reports that error."""
     with suppress(DateTextError):
         return dates.read_date(plain(text)).value
@@ -205,17 +205,17 @@ class RecordDepartment(DepartmentName):
         try:
             return super().clean(value, row, draft=draft)
         except ValueError:
-            began = start_in(row.get(self.start_label)).start
+            began = parse_date_or_blank(row.get(self.start_label)).start
             then = self.book.bearers(text, began) if began and not self.book.bearers(text, self.today) else []
             if len(then) == 1 and self.book.successors.get(then[0].pk):
                 return then[0]
             raise
 
 
-class _BusinessCell(Text):
+class _ActivityCell(Text):
     """Base widget for a cell that identifies the activity in `attribute`. `book` is set before the rows are read."""
 
-    book: BusinessBook
+    book: ActivityLookup
     is_said_once, kind = True, ValueKind.NAME
 
     def __init__(self, attribute: str) -> None:
@@ -223,7 +223,7 @@ class _BusinessCell(Text):
         self.attribute = attribute
 
 
-class BusinessNumber(_BusinessCell):
+class ActivityNumberCell(_ActivityCell):
     """A widget for the activity number (業務登録番号).
 
     It selects the activity, and the name cell is then checked against it.
@@ -251,7 +251,7 @@ class BusinessNumber(_BusinessCell):
         return (read_number(old or "") or plain(old)) == (read_number(new) or new)
 
 
-class BusinessName(_BusinessCell):
+class ActivityNameCell(_ActivityCell):
     """A widget that finds a registered activity by its current or a former name (業務の名称).
 
     The row's activity number and department distinguish activities with the same name.
@@ -270,7 +270,7 @@ class BusinessName(_BusinessCell):
         numbered: ActivityReference | None = draft.values.get(self.attribute)
         if not text:
             return numbered
-        if standing and _same_words(standing.name, text, self.encoding) and numbered in (None, standing):
+        if standing and _same_normalized_text(standing.name, text, self.encoding) and numbered in (None, standing):
             return standing  # type: ignore[no-any-return]
         named = self.book.named(text)
         if numbered is not None:
@@ -362,7 +362,7 @@ class Rows(Lines):
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> Any:
         """Parse the cell into the rows that a `RowsField` stores. Raises ValidationError for invalid rows."""
         lines = () if plain(value) in _NONE else super().clean(value)
-        return checked([self._row(line) for line in lines], self.columns)
+        return clean_rows([self._row(line) for line in lines], self.columns)
 
     def _row(self, line: tuple[str, ...]) -> dict[str, str]:
         return {

@@ -11,7 +11,7 @@ from nerima_core.common.fields import PartialDateFormField
 from nerima_core.common.formfields import WholeDateField
 from nerima_core.organization.models import Department
 from nerima_core.web.forms import ECHO, date_field
-from registry.records.importing.activity_lookup import BusinessBook
+from registry.records.importing.activity_lookup import ActivityLookup
 from registry.records.importing.record_keys import content_fields
 from registry.records.importing.services import completion, legacy_import
 from registry.records.sheets.forms.by_kind import FORMS
@@ -66,7 +66,7 @@ class MigrateRecordForm(_PartialRecordForm):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        kind, self.book = kind_of(self.instance), BusinessBook()
+        kind, self.book = kind_of(self.instance), ActivityLookup()
         departments = Department.objects.sections().as_of(timezone.localdate()).select_related("parent")
         self.fields |= {
             "business": self._business_field("目的外利用する業務" if kind is OUT_OF_PURPOSE else "業務"),
@@ -86,7 +86,7 @@ class MigrateRecordForm(_PartialRecordForm):
             self.fields["last_inspected_on"] = date_field(
                 "前回の実地検査日", required=False, help_text="空欄の場合は、次回の実地検査の期限を本日から数えます。"
             )
-        content, other = content_fields(kind), legacy_import.other_side_field(kind)
+        content, other = content_fields(kind), legacy_import.other_party_field(kind)
         self.needed = frozenset([other] if kind is OUTSOURCING else [other, *content])
         self.optional_notes = self.optional_notes | dict.fromkeys(content, "件名、委託内容、委託理由のいずれかは必須")
         first = ["business", "department", other, *content, "start", "end", "registered_on", *completion.COUNCIL_FIELDS]
@@ -115,7 +115,9 @@ class CompleteRecordForm(_PartialRecordForm):
         missing = completion.missing_fields(self.instance)
         self.needed = frozenset()
         self.optional_notes = self.optional_notes | dict.fromkeys(missing, "要記入")
-        asked = ["criterion" if name == "criterion_type" else name for name in completion.open_fields(self.instance)]
+        asked = [
+            "criterion" if name == "criterion_type" else name for name in completion.completable_fields(self.instance)
+        ]
         self.keep_only(["lock", *missing, *asked])
 
 

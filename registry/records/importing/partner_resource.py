@@ -27,7 +27,7 @@ from registry.records.importing.record_tables import field_column
 from registry.records.models import Partner
 from registry.records.partners.affected_sheets import affected_sheets
 from registry.records.partners.locks import lock_partner_names
-from registry.records.partners.names import PartnerBook, bare_name, partner_key
+from registry.records.partners.names import PartnerIndex, bare_name, partner_key
 
 _BATCH = 500
 
@@ -61,7 +61,7 @@ class PartnerResource(RegisterResource):
         """Load all partners before the rows are read, locking them if `locking` is set."""
         if self.locking:
             lock_partner_names()
-        self.book = PartnerBook(locking=self.locking)
+        self.book = PartnerIndex(locking=self.locking)
         self.taken: dict[str, Draft] = {}
 
     def find(self, draft: Draft, row: Any) -> Faults:
@@ -92,14 +92,14 @@ class PartnerResource(RegisterResource):
                     Remark("名称", f"「{name}」は、相手方「{draft.standing}」と同じものとして扱います。")
                 )
         elif not draft.is_new and name and name != draft.standing.name:
-            draft.remarks.append(Remark("名称", self._renaming_words(draft.standing, name)))
+            draft.remarks.append(Remark("名称", self._renaming_message(draft.standing, name)))
         if not name:
             return
         first = self.taken.setdefault(self.book.key(draft.standing.name if draft.standing else name), draft)
         if first is not draft:
             self._merge(draft, first, name)
 
-    def _renaming_words(self, partner: Partner, name: str) -> str:
+    def _renaming_message(self, partner: Partner, name: str) -> str:
         sheets = "、".join(f"{sheet.department}の{sheet.title}" for sheet in affected_sheets(partner, self.today))
         return f"「{partner}」の名称を、すべての課について「{name}」に変更します。影響する記録票：{sheets or 'なし'}"
 
@@ -123,7 +123,7 @@ class PartnerResource(RegisterResource):
 
     def twins_asked(self) -> plausibility_questions.Asked:
         """Return questions about new names that nearly match another partner's, even if only the legal form differs."""
-        return plausibility_questions.of_twins(
+        return plausibility_questions.near_duplicate_questions(
             self.drafts, self.fields["name"], self.book.names(), key=partner_key, bare=bare_name
         )
 

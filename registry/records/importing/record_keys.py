@@ -7,7 +7,7 @@ from django.utils.text import Truncator
 
 from nerima_core.common.text import name_key
 from nerima_core.common.wareki import PartialDate
-from registry.records.partners.names import PartnerBook
+from registry.records.partners.names import PartnerIndex
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, RecordKind, kind_of
 
 _SUBJECT_LENGTH = 40
@@ -33,14 +33,14 @@ def subject_of(record: Any) -> str:
     return str(record.subject.strip() or Truncator(" ".join(record.work.split())).chars(_SUBJECT_LENGTH))
 
 
-def paper_period(record: Any) -> tuple[PartialDate, PartialDate]:
+def printed_period(record: Any) -> tuple[PartialDate, PartialDate]:
     """Return the start and end as written on the record's sheet. The end is blank for an open-ended record."""
     if kind_of(record) is LINKAGE:
         return record.linked_on, record.linked_until
     return record.period_from or record.continues_from, record.period_to
 
 
-def sides(record: Any, partners: PartnerBook) -> tuple[int | str, int | str]:
+def party_keys(record: Any, partners: PartnerIndex) -> tuple[int | str, int | str]:
     """Return comparison keys for the record's activity and its other party (the partner, or the providing activity)."""
     own = record.activity_id or name_key(record.activity_name)
     if kind_of(record) is OUT_OF_PURPOSE:
@@ -55,7 +55,7 @@ class RecordIndex:
     department completes it.
     """
 
-    def __init__(self, partners: PartnerBook) -> None:
+    def __init__(self, partners: PartnerIndex) -> None:
         self._partners = partners
         self._filled: dict[tuple[str, ...], None] = {}
         self._values: dict[tuple[Any, ...], Any] = {}
@@ -82,4 +82,4 @@ class RecordIndex:
         return None
 
     def _frame(self, record: Any) -> tuple[Any, ...]:
-        return *sides(record, self._partners), record.proposal.department_id, paper_period(record)[0].start
+        return *party_keys(record, self._partners), record.proposal.department_id, printed_period(record)[0].start

@@ -19,13 +19,25 @@ from nerima_core.exchange.questions import Question
 from nerima_core.exchange.resources import OWN_NUMBERS, RegisterResource, Step, no_step
 from nerima_core.exchange.versioned import ID, id_text, is_number
 from nerima_core.history.write_context import Actor
-from registry.records.importing.activity_lookup import BusinessBook
-from registry.records.importing.cells import BusinessName, BusinessNumber, Date, RecordDepartment, start_in
-from registry.records.importing.record_keys import RecordIndex, content_fields, content_keys, paper_period, sides
+from registry.records.importing.activity_lookup import ActivityLookup
+from registry.records.importing.cells import (
+    ActivityNameCell,
+    ActivityNumberCell,
+    Date,
+    RecordDepartment,
+    parse_date_or_blank,
+)
+from registry.records.importing.record_keys import RecordIndex, content_fields, content_keys, party_keys, printed_period
 from registry.records.importing.services import completion, legacy_import
 from registry.records.models import OutsourcingVersion, RecordVersion
 from registry.records.partners.locks import lock_partner_names
-from registry.records.partners.names import PartnerBook, bare_name, is_similar_name, names_one_body, partner_key
+from registry.records.partners.names import (
+    PartnerIndex,
+    bare_name,
+    is_similar_name,
+    is_single_organization,
+    partner_key,
+)
 from registry.records.partners.replacements import is_known_name, shared_values
 from registry.records.sheets.kinds import RecordKind
 from registry.records.sheets.kinds.base import is_empty
@@ -41,7 +53,7 @@ ANOTHER_ENTRY = (
     f"この{ID}は「{{name}}」のもので、この行とは別の記録票と思われます。{OWN_NUMBERS}"
     "登録をこの行の内容に訂正するときも、同じ画面で指定します。"
 )
-WHICH_USES = (
+SWAPPED_DEPARTMENTS = (
     "「{department}」は、利用する業務ではなく、保有する業務「{business}」の所管課です。"
     "利用する課と保有する課が逆でないか確認してください。保有する課の列であれば、取込先を変更します。"
 )
@@ -57,7 +69,7 @@ SAME_COMPANY = (
 _BY_PROCEDURE = "承認の手続を経た記録票、または変更・終了の案件がある記録票です。"
 
 
-def _passes_facts_on(stored: RecordVersion, corrected: OutsourcingVersion) -> bool:
+def _reassigns_contract_facts(stored: RecordVersion, corrected: OutsourcingVersion) -> bool:
     """Return whether correcting the contractor's name would credit the stored contract's facts to another company.
 
     An imported row overwrites its version, so the new name would appear over what the former company did.
@@ -124,9 +136,9 @@ class RecordResource(RegisterResource):
         """
         if self.locking:
             lock_partner_names()
-        businesses, self.partners = BusinessBook(), PartnerBook()
+        businesses, self.partners = ActivityLookup(), PartnerIndex()
         for column in self.columns:
-            if isinstance(column.widget, BusinessName | BusinessNumber):
+            if isinstance(column.widget, ActivityNameCell | ActivityNumberCell):
                 column.widget.book = businesses
             elif isinstance(column.widget, RecordDepartment):
                 column.widget.start_label = self._label("start")
@@ -149,7 +161,7 @@ class RecordResource(RegisterResource):
             self.stored.add(record, record)
             self.by_token[record.proposal.token] = record
             if record.in_force(self.today):
-                self.stored_sides.add(sides(record, self.partners))
+                self.stored_sides.add(party_keys(record, self.partners))
         following = model.objects.filter(replaces__isnull=False).exclude(status__in=[Status.WITHDRAWN, Status.REJECTED])
         self.followed = set(following.values_list("replaces", flat=True))
         on_pages = model.history.filter(status=Status.MIGRATED, action__in=[completion.ACTION, "correct_record"])
@@ -166,7 +178,7 @@ class RecordResource(RegisterResource):
         versions = self.versions.get(int(text)) if is_number(text) else None
         if versions is None:
             return {"id": [f"この{ID}の記録票はありません。新しい記録票は、{ID}を空欄にしてください。{OWN_NUMBERS}"]}
-        self._stand_on(draft, self._version_meant(versions, row))
+        self._match_to(draft, self._version_meant(versions, row))
         return {}
 
     def _version_meant(self, versions: list[Any], row: Any) -> Any:
@@ -177,7 +189,7 @@ class RecordResource(RegisterResource):
         if len(versions) == 1:
             return versions[0]
         dates = {
-            column.attribute: start_in(row.get(column.label)).start
+            column.attribute: parse_date_or_blank(row.get(column.label)).start
             for column in self.columns
             if isinstance(column.widget, Date)
         }
@@ -188,7 +200,7 @@ class RecordResource(RegisterResource):
 
         return max(reversed(versions), key=agreement)
 
-    def _stand_on(self, draft: Draft, record: Any) -> None:
+    def _match_to(self, draft: Draft, record: Any) -> None:
         draft.standing, draft.state = record, self.state_of(record)
 
     def settle(self, draft: Draft) -> None:
@@ -197,16 +209,16 @@ class RecordResource(RegisterResource):
         """
         draft.values = {name: value for name, value in draft.values.items() if value or name not in _ALWAYS_THERE}
         if draft.is_new and "providing_business" in draft.values and "business" in draft.values:
-            self._settle_sides(draft)
+            self._resolve_using_department(draft)
         if draft.is_new:
             self._recognise(draft)
-        self._settle_businesses(draft)
+        self._resolve_activities(draft)
         if draft.is_new:
             self._settle_new(draft)
         elif (first := self.taken.setdefault(draft.standing.pk, draft.line)) != draft.line:
             self.twins[draft.line] = first
 
-    def _settle_sides(self, draft: Draft) -> None:
+    def _resolve_using_department(self, draft: Draft) -> None:
         """Add a question to an out-of-purpose use's row (目的外利用) if its using and providing departments seem
         swapped.
 
@@ -223,17 +235,17 @@ class RecordResource(RegisterResource):
             draft.remarks.append(Remark(label, f"ファイルに列がないため、業務の所管課（{department}）としました。"))
         has_run = self.businesses.has_run
         if department and has_run(department.pk, provider) and not has_run(department.pk, business):
-            words = WHICH_USES.format(department=department, business=provider)
+            words = SWAPPED_DEPARTMENTS.format(department=department, business=provider)
             draft.questions.append(Question(label, words, is_risky=True, topic="sides"))
 
     def _recognise(self, draft: Draft) -> None:
         record = self._build(draft)
         same = self.stored.find(record)
         if same is not None:
-            self._stand_on(draft, same)
+            self._match_to(draft, same)
             self._keep_what_is_newer(draft)
         elif (corrected := self.by_token.get(record.proposal.token)) is not None:
-            self._stand_on(draft, corrected)
+            self._match_to(draft, corrected)
             draft.values = {}
             draft.remarks.append(Remark("", "取込み済の行です。その後に記録票が訂正されているため、反映しません。"))
         else:
@@ -249,7 +261,7 @@ class RecordResource(RegisterResource):
             for name, value in draft.values.items()
             if not is_empty(value) and (self._label(name) not in given or is_empty(draft.state[name]))
         }
-        self._settle_businesses(draft)
+        self._resolve_activities(draft)
         record, changed = draft.standing, self._changed(draft)
         if not self._may_change(record):
             kept, why = changed, f"{_BY_PROCEDURE}登録されている内容のままにします。"
@@ -267,7 +279,7 @@ class RecordResource(RegisterResource):
         labels = {change.column for change in self.changes_of(draft)}
         return [column.attribute for column in self.columns if column.label in labels]
 
-    def _settle_businesses(self, draft: Draft) -> None:
+    def _resolve_activities(self, draft: Draft) -> None:
         """Derive the row's activity numbers, and a missing providing department, from its activities.
 
         An unchanged activity keeps the name and number that the sheet prints.
@@ -301,15 +313,15 @@ class RecordResource(RegisterResource):
         """
         values = {name: value for name, value in draft.values.items() if name not in {"id", *_NUMBERS.values()}}
         record = legacy_import.build(self.kind, values, token=_TOKENS, today=self.today)
-        said = [self.kind.code, *sides(record, self.partners), record.proposal.department_id]
-        said += [paper_period(record)[0].start, *content_keys(record).items()]
+        said = [self.kind.code, *party_keys(record, self.partners), record.proposal.department_id]
+        said += [printed_period(record)[0].start, *content_keys(record).items()]
         token = uuid.uuid5(_TOKENS, repr(said))
         record.proposal.token = getattr(record, self.kind.identity).token = token
         return record
 
     def title_of(self, draft: Draft, row: Any) -> str:
         """Return the row's title: its activity and other party, from the file or else from the stored record."""
-        names = ("business", legacy_import.other_side_field(self.kind))
+        names = ("business", legacy_import.other_party_field(self.kind))
         parts = (plain(row.get(self._label(name))) or str(draft.target(name) or "") for name in names)
         return "　".join(" ".join(part.split())[:100] for part in parts if part)
 
@@ -319,13 +331,13 @@ class RecordResource(RegisterResource):
         A valid row gets its remarks here.
         """
         if not draft.is_new:
-            if faults := self._refusals(draft):
+            if faults := self._forbidden_change_errors(draft):
                 return faults
             corrected = self._corrected(draft)
-            if faults := self._settle_company(draft, corrected):
+            if faults := self._check_company_change(draft, corrected):
                 return faults
             draft.life = corrected
-        faults = legacy_import.faults_of(draft.life, self.today)
+        faults = legacy_import.validation_errors(draft.life, self.today)
         if not faults:
             draft.remarks += self._remarks(draft)
         found: Faults = {}
@@ -339,7 +351,7 @@ class RecordResource(RegisterResource):
         legacy_import.assign(record, {name: draft.values[name] for name in self._changed(draft)})
         return record
 
-    def _refusals(self, draft: Draft) -> Faults:
+    def _forbidden_change_errors(self, draft: Draft) -> Faults:
         record = draft.standing
         if draft.values.get("id") and not self.corrects and self._means_another(draft):
             return {"id": [ANOTHER_ENTRY.format(name=record.proposal.title)]}
@@ -349,13 +361,13 @@ class RecordResource(RegisterResource):
             }
         return {}
 
-    def _settle_company(self, draft: Draft, corrected: OutsourcingVersion) -> Faults:
+    def _check_company_change(self, draft: Draft, corrected: OutsourcingVersion) -> Faults:
         """Check a changed contractor name on a record that has contract facts, and return any errors.
 
         A similar name is taken as a spelling correction, with a remark. Any other is an error unless `corrects` is set.
         """
         stored = draft.standing
-        if not _passes_facts_on(stored, corrected):
+        if not _reassigns_contract_facts(stored, corrected):
             return {}
         if is_similar_name(stored.partner_name, corrected.partner_name):
             words = SAME_COMPANY.format(new=corrected.partner_name, old=stored.partner_name)
@@ -374,7 +386,7 @@ class RecordResource(RegisterResource):
         """
         changed = set(self._changed(draft))
         content = [name for name in content_fields(self.kind) if name in changed and draft.state[name].strip()]
-        differing = len(changed & {"business", legacy_import.other_side_field(self.kind), "start"}) + bool(content)
+        differing = len(changed & {"business", legacy_import.other_party_field(self.kind), "start"}) + bool(content)
         same = self.stored.find(self._corrected(draft)) if differing else None
         return differing > 1 or (same is not None and self._identity_of(same) != draft.state["id"])
 
@@ -393,7 +405,7 @@ class RecordResource(RegisterResource):
         if "partner_name" in self.fields:
             drafts = [draft for draft in self.drafts if draft.life is not None and not draft.life.partner_is_open]
             column, known = self.fields["partner_name"], self.partners.names()
-            yield from plausibility_questions.of_twins(
+            yield from plausibility_questions.near_duplicate_questions(
                 drafts, column, known, key=partner_key, bare=bare_name, is_list=False
             )
 
@@ -401,7 +413,7 @@ class RecordResource(RegisterResource):
         """Return the remarks for the office about a valid row, such as a new partner or an unexpected department."""
         record, found = draft.life, []
         if "partner_name" in draft.values and (draft.is_new or "partner_name" in self._changed(draft)):
-            found += [Remark(self._label("partner_name"), words) for words in self._of_the_partner(record)]
+            found += [Remark(self._label("partner_name"), words) for words in self._partner_messages(record)]
         if not draft.is_new:
             return found
         business = draft.values["business"]
@@ -414,12 +426,12 @@ class RecordResource(RegisterResource):
             found.append(Remark(self._label("end"), words))
         if record.valid_from > self.today:
             found.append(Remark(self._label("start"), "本日より後の日です。その日から効力が生じます。"))
-        if record.in_force(self.today) and sides(record, self.partners) in self.stored_sides:
+        if record.in_force(self.today) and party_keys(record, self.partners) in self.stored_sides:
             words = "業務と相手方が同じ記録票が既にあります。内容、開始年月日または所管課が異なるため、別に登録します。"
             found.append(Remark("", words, is_guess=True))
         return found
 
-    def _of_the_partner(self, record: Any) -> Iterator[str]:
+    def _partner_messages(self, record: Any) -> Iterator[str]:
         """Yield a message on how the record's partner will be matched or registered, once for each spelling.
 
         A new partner is also added to `self.partners`.
@@ -429,7 +441,7 @@ class RecordResource(RegisterResource):
             return
         self.spellings.add(name)
         partner = self.partners.find(name)
-        if partner is None and not names_one_body(name):
+        if partner is None and not is_single_organization(name):
             yield f"「{name}」は、1つの団体の名称ではないものとして、相手方の台帳には登録しません。"
         elif partner is None:
             self.partners.add(name)

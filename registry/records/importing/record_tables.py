@@ -43,7 +43,7 @@ def field_column(model: Any, name: str, label: str = "", *also: str, required: b
     return Column(name, label or own, widget, required=required, note=note, also=others)
 
 
-def _business(prefix: str = "", *, departments: Sequence[str] = (), names: Sequence[str] = ()) -> list[Column]:
+def _activity_columns(prefix: str = "", *, departments: Sequence[str] = (), names: Sequence[str] = ()) -> list[Column]:
     """Return the columns for the record's ID, activity number, department and activity name.
 
     `prefix` (目的外利用する) starts the headings if the sheet names two activities.
@@ -56,7 +56,8 @@ def _business(prefix: str = "", *, departments: Sequence[str] = (), names: Seque
     return [
         Column("id", ID, note="このシステムの番号。出力した記録票を訂正するときに使用します。新しい記録票は空欄"),
         column(
-            "activity_number", "業務登録番号", cells.BusinessNumber("business"), "業務番号", "事務登録番号", "事務番号",
+            "activity_number", "業務登録番号", cells.ActivityNumberCell("business"), "業務番号", "事務登録番号",
+            "事務番号",
             note="同じ名称の業務があるときに記入します。番号があれば、業務の名称は省略できます。",
         ),
         column(
@@ -64,7 +65,8 @@ def _business(prefix: str = "", *, departments: Sequence[str] = (), names: Seque
             *departments, required=True, counterpart=_HOLDING_DEPARTMENT if prefix else "",
         ),
         column(
-            "business", "業務の名称", cells.BusinessName("business", "department"), "業務名", "業務名称", "事務の名称",
+            "business", "業務の名称", cells.ActivityNameCell("business", "department"), "業務名", "業務名称",
+            "事務の名称",
             "事務名", "個人情報取扱事務の名称", *names, required=True,
             counterpart=_HOLDING_BUSINESS if prefix else "",
             note="登録されている業務の名称。以前の名称でも構いません。",
@@ -156,11 +158,11 @@ def _sensitive_data() -> Column:
     return _category("sensitive_data", "要配慮個人情報", SensitiveData.choices, yes, no, "要配慮", "要配慮の有無")
 
 
-def _plain(kind: RecordKind, *names: str) -> list[Column]:
+def _field_columns(kind: RecordKind, *names: str) -> list[Column]:
     return [field_column(kind.model, name) for name in names]
 
 
-def _ending(kind: RecordKind) -> list[Column]:
+def _trailing_columns(kind: RecordKind) -> list[Column]:
     return [
         field_column(kind.model, "ground_documents"),
         field_column(kind.model, "responsible", "", "管理責任者", "責任者"),
@@ -195,7 +197,7 @@ def _resource(name: str, kind: RecordKind, *columns: Column) -> type[RecordResou
 OutsourcingResource = _resource(
     "OutsourcingResource",
     OUTSOURCING,
-    *_business(departments=["委託課"]),
+    *_activity_columns(departments=["委託課"]),
     field_column(OUTSOURCING.model, "subject", "", "委託件名", "契約件名", "委託業務名", "委託名", "契約名"),
     field_column(OUTSOURCING.model, "work", "委託の内容", "委託業務の内容", "業務内容", "内容", required=True),
     field_column(OUTSOURCING.model, "purpose", "委託理由", "委託の理由", "委託の目的", "委託目的"),
@@ -206,11 +208,11 @@ OutsourcingResource = _resource(
     field_column(OUTSOURCING.model, "protection", "", "保護措置", "個人情報の保護措置"),
     # The heading is not 再委託, because other municipalities use that for a yes/no column.
     Column("subcontracts", "再委託先と業務", cells.Rows(SUBCONTRACTS), note=cells.Rows(SUBCONTRACTS).note),
-    *_plain(
+    *_field_columns(
         OUTSOURCING, "media", "volume", "onward_partners", "flow_steps", "contract_number", "contract_from",
         "contract_to", "contract_renewal", "contract_method", "clauses_signed_on", "return_certificate_on",
     ),
-    *_ending(OUTSOURCING),
+    *_trailing_columns(OUTSOURCING),
     Column(
         "last_inspected_on",
         "前回の実地検査日",
@@ -224,7 +226,7 @@ OutsourcingResource = _resource(
 LinkageResource = _resource(
     "LinkageResource",
     LINKAGE,
-    *_business(),
+    *_activity_columns(),
     field_column(
         LINKAGE.model, "purpose", "電算結合の目的", "結合の目的", "結合目的", "事業目的", "概要", "内容", required=True
     ),
@@ -233,16 +235,18 @@ LinkageResource = _resource(
     field_column(LINKAGE.model, "continuing_clause"),
     field_column(LINKAGE.model, "provided_items", "提供する項目", "提供する個人情報", "送信する項目"),
     field_column(LINKAGE.model, "received_items", "提供を受ける項目", "受信する項目"),
-    *_plain(LINKAGE, "linkage_form", "volume", "onward_partners", "flow_steps", "changed_on", "change_council_date"),
+    *_field_columns(
+        LINKAGE, "linkage_form", "volume", "onward_partners", "flow_steps", "changed_on", "change_council_date"
+    ),
     Column("change_consultation_number", "変更の諮問番号", cells.ConsultationNumber()),
-    *_ending(LINKAGE),
+    *_trailing_columns(LINKAGE),
     _number_data(),
     _sensitive_data(),
 )
 OutOfPurposeUseResource = _resource(
     "OutOfPurposeUseResource",
     OUT_OF_PURPOSE,
-    *_business(
+    *_activity_columns(
         "目的外利用する",
         departments=["利用する課", "利用課", "利用する所属", "利用所属", "利用部署", "利用先",
                      "申請課", "申請所属", "依頼課", "依頼元", "申請元", "利用申請課"],
@@ -253,7 +257,7 @@ OutOfPurposeUseResource = _resource(
         OUT_OF_PURPOSE.model, "purpose", "目的外利用の目的", "目的外利用する業務の目的", "利用目的", "利用の目的",
         "目的外利用の理由", "内容", required=True,
     ),
-    Column("providing_number", "目的外利用させる業務登録番号", cells.BusinessNumber("providing_business")),
+    Column("providing_number", "目的外利用させる業務登録番号", cells.ActivityNumberCell("providing_business")),
     Column(
         "providing_department",
         _HOLDING_DEPARTMENT,
@@ -265,21 +269,21 @@ OutOfPurposeUseResource = _resource(
     Column(
         "providing_business",
         _HOLDING_BUSINESS,
-        cells.BusinessName("providing_business", "providing_department"),
+        cells.ActivityNameCell("providing_business", "providing_department"),
         required=True,
         also=("目的外利用させる業務", "提供する業務", "提供する業務の名称", "提供元の業務", "提供元", "保有する業務",
               "保有業務", "保有する業務の名称", "保有する事務", "保有事務"),
     ),
     *_period("利用", "目的外利用の期間", "目的外利用期間"),
     *_grounds(OUT_OF_PURPOSE),
-    *_ending(OUT_OF_PURPOSE),
+    *_trailing_columns(OUT_OF_PURPOSE),
     _number_data(),
     _sensitive_data(),
 )  # fmt: skip
 ProvisionResource = _resource(
     "ProvisionResource",
     PROVISION,
-    *_business(departments=["提供する課", "提供課"], names=["提供する業務"]),
+    *_activity_columns(departments=["提供する課", "提供課"], names=["提供する業務"]),
     field_column(
         PROVISION.model, "purpose", "外部提供の目的", "提供の目的", "提供目的", "提供の理由", "利用目的", "内容",
         required=True,
@@ -290,9 +294,9 @@ ProvisionResource = _resource(
     field_column(PROVISION.model, "items", "", "提供する項目", "提供する個人情報", "提供項目"),
     field_column(PROVISION.model, "demanded_measures", "", "保護措置"),
     *_grounds(PROVISION),
-    *_plain(PROVISION, "volume", "onward_partners", "flow_steps"),
-    *_ending(PROVISION),
+    *_field_columns(PROVISION, "volume", "onward_partners", "flow_steps"),
+    *_trailing_columns(PROVISION),
     _number_data(),
-    *_plain(PROVISION, "foreign_country", "foreign_basis", "foreign_information"),
+    *_field_columns(PROVISION, "foreign_country", "foreign_basis", "foreign_information"),
     _sensitive_data(),
 )  # fmt: skip

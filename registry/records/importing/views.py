@@ -78,7 +78,7 @@ class CompleteRecordView(RecordFormView):
 
         A field that somebody else filled in meanwhile is no longer on the form, so there is nothing to compare.
         """
-        conflicts.refuse(form, conflict)
+        conflicts.add_stale_edit_error(form, conflict)
         return []
 
 

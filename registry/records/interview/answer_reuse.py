@@ -20,7 +20,7 @@ from registry.records.sheets.kinds.base import is_empty
 from registry.records.states import Status
 
 # Never copied, and neither are dates. The department's name and head must be the current ones.
-_ASKED_ANEW = {"continuing_clause", "volume", "persons", *CATEGORIES, "department_name", "responsible"}
+_NEVER_COPIED = {"continuing_clause", "volume", "persons", *CATEGORIES, "department_name", "responsible"}
 _LINKS = {"business": "activity", "provider": "providing_activity"}
 
 
@@ -46,7 +46,7 @@ def source_for_added_partner(user: User, kind: RecordKind, pk: int | None) -> Re
     return source
 
 
-def with_copy(
+def prefilled_from(
     record: RecordVersion, source: RecordVersion, questions: Sequence[Question]
 ) -> tuple[RecordVersion, list[str]]:
     """Return an unsaved copy of `record` prefilled from `source`, and the names of the form fields that were filled."""
@@ -59,12 +59,12 @@ def with_copy(
             setattr(record, name, getattr(source, name))
         if question.key in _LINKS:
             setattr(record, _LINKS[question.key], getattr(source, _LINKS[question.key]))
-        if not question.answer(record) and (answer := _lasting_answer(question, source)):
+        if not question.answer(record) and (answer := _reusable_answer(question, source)):
             record.answers[question.key] = answer
             names.append(question.key)
         copied += names
     for name in {question.target(record) for question in questions} - {""}:
-        if isinstance(record._meta.get_field(name), TextField) and (own := _own_lines(source, name)):
+        if isinstance(record._meta.get_field(name), TextField) and (own := _user_written_lines(source, name)):
             setattr(record, name, "\n".join(dict.fromkeys([*getattr(record, name).splitlines(), *own])))
             copied.append(name)
     return record, copied
@@ -78,15 +78,15 @@ def _is_copied(source: RecordVersion, name: str) -> bool:
     if name in partner_fields(kind_of(source)):
         return False
     is_day = isinstance(source._meta.get_field(name), PartialDateField)
-    return not (is_day or name in _ASKED_ANEW or is_empty(getattr(source, name)))
+    return not (is_day or name in _NEVER_COPIED or is_empty(getattr(source, name)))
 
 
-def _lasting_answer(question: Question, source: RecordVersion) -> list[str]:
+def _reusable_answer(question: Question, source: RecordVersion) -> list[str]:
     """Return the answer codes to copy from `source` for the question, or [] if it must be answered again.
 
     An answer whose sentence was reworded is not copied, because the reworded line is.
     """
-    if question.per_filing or question.opens or question.key in _ASKED_ANEW:
+    if question.per_filing or question.opens or question.key in _NEVER_COPIED:
         return []
     answer = [code for code in question.answer(source) if code not in stored_answers.UNKNOWN]
     text = getattr(source, question.target(source), None)
@@ -94,7 +94,7 @@ def _lasting_answer(question: Question, source: RecordVersion) -> list[str]:
     return [] if is_reworded else answer
 
 
-def _own_lines(source: RecordVersion, name: str) -> list[str]:
+def _user_written_lines(source: RecordVersion, name: str) -> list[str]:
     """Return the lines of a text field that the clerk wrote, leaving out those that the choices will generate again."""
     written = {line for question in questions_of(source) for line in question.written_on(source)}
     return [line for line in getattr(source, name).splitlines() if line not in written]

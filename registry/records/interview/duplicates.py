@@ -32,15 +32,15 @@ def warn_of_duplicates(
         if before and record not in known:
             continue  # an added sheet copies both from the sheet that required it, which was checked
         names = ["activity_number", "activity_name", *kind_of(record).counterpart]
-        if not before or sharing.differing(record, known[record], names):
-            links.update(_links(record, request.user))
+        if not before or sharing.differing_fields(record, known[record], names):
+            links.update(_duplicate_links(record, request.user))
     if links:
         listed = format_html_join("、", '<a href="{}">{}</a>', links.items())
         advice = "同じ内容の場合は、この案件を取り下げ、そちらを変更してください。"
         messages.warning(request, format_html("業務と相手方が同じものが、既にあります：{}。{}", listed, advice))
 
 
-def _links(record: RecordVersion, user: User) -> dict[str, str]:
+def _duplicate_links(record: RecordVersion, user: User) -> dict[str, str]:
     """Return a dict from URL to label for the record's possible duplicates."""
     if record.is_change:
         return {}

@@ -10,14 +10,14 @@ from django.http import QueryDict
 from django.utils import timezone
 
 from nerima_core.web.interview import CHIPS, Block
-from registry.activities.kind_suggestions import proposal_note
+from registry.activities.kind_suggestions import suggestion_note
 from registry.activities.models import ActivityVersion
 from registry.records.interview import question_definitions, stored_answers
 from registry.records.interview.linked_contracts import linkages_beside
 from registry.records.interview.question_definitions import Question
 from registry.records.interview.question_reasons import cause_of_question
 from registry.records.interview.shared_answers import received_items_note, shared_line, shared_sheets
-from registry.records.interview.steps import followers
+from registry.records.interview.steps import sheets_sharing_answers
 from registry.records.models import LinkageVersion, RecordVersion
 from registry.records.models.grounds import NumberData, SensitiveData
 from registry.records.partners import questions as partner_questions
@@ -35,7 +35,7 @@ from registry.records.sheets.forms.data_categories import show_suggestions
 from registry.records.sheets.forms.parts import criterion_figures, with_criterion
 from registry.records.sheets.inherited_values import carried_values, earlier_of_another_kind
 from registry.records.sheets.kinds import is_judged_by_act, kind_of
-from registry.records.sheets.legal_grounds import BETWEEN_ORGANS, open_families
+from registry.records.sheets.legal_grounds import BETWEEN_ORGANS, allowed_families
 
 NOTHING_KEPT = "nothing_kept"
 NO_SYSTEM = "no_system"
@@ -67,7 +67,7 @@ def _form_names(fields: Iterable[SheetField]) -> list[str]:
     return with_criterion("activity" if field.name == "activity_number" else field.name for field in fields)
 
 
-def _kept_alone(data: QueryDict | None, questions: Sequence[Question]) -> list[Question]:
+def _unshared_questions(data: QueryDict | None, questions: Sequence[Question]) -> list[Question]:
     ticked = data.getlist("alone") if data else []
     return [question for question in questions if question.key in ticked]
 
@@ -105,7 +105,7 @@ class PageForm:
         self._fields = {question: _shown_fields(question, record, cell, only) for question in questions}
         self.names = _form_names(field for fields in self._fields.values() for field in fields)
         written = dict.fromkeys(question.target(record) for question in self.choices)
-        targets = self._text_names([name for name in written if name and name not in self.names])
+        targets = self._editable_sentence_fields([name for name in written if name and name not in self.names])
         self.form = form = FORMS[kind_of(record).code](data, instance=copy(record))
         if {*CATEGORIES} <= {*self.names}:
             for name in CATEGORIES:
@@ -127,8 +127,8 @@ class PageForm:
         required = [question.key for question in self.choices if question.required]
         form.needed = form.needed - {*targets} | {"activity", "volume", *required}
         self.fills_earlier = fills_earlier
-        self.alone = _kept_alone(data, questions)
-        following = followers(record, questions, records, fills_earlier=fills_earlier)
+        self.alone = _unshared_questions(data, questions)
+        following = sheets_sharing_answers(record, questions, records, fills_earlier=fills_earlier)
         self._ask_company(following)
         self.provider: ActivityVersion | None = None
         self.blocks = [
@@ -146,13 +146,13 @@ class PageForm:
         self._fill_from_earlier_sheet(records)
         self._propose_responsible()
         if "kinds" in self.names:
-            form["kinds"].help_text += proposal_note(getattr(record, "items", ""), form.initial["kinds"])
+            form["kinds"].help_text += suggestion_note(getattr(record, "items", ""), form.initial["kinds"])
 
     def _offer_activities(self) -> None:
         if "activity" in self.names:
-            activity_choice.offer_activities(self.form)
+            activity_choice.add_activity_select(self.form)
 
-    def _text_names(self, names: Sequence[str]) -> list[str]:
+    def _editable_sentence_fields(self, names: Sequence[str]) -> list[str]:
         """Return which of `names`, the fields with generated sentences, the user may edit on this form.
 
         By default, all.
@@ -189,7 +189,7 @@ class PageForm:
         if partner not in self.alone:
             sheets += [other for other, shared in following.items() if partner in shared]
         for sheet in sheets:
-            if partner_questions.ask_in_sheet(self.form, cast(Sheet, sheet)):
+            if partner_questions.add_partner_question(self.form, cast(Sheet, sheet)):
                 return
 
     def _propose_responsible(self) -> None:
@@ -214,7 +214,7 @@ class PageForm:
             known |= {"persons": stored_answers.OTHER, "persons_other": activity.persons}
         for name in known.keys() & self.form.fields.keys():
             self.form.initial[name] = known[name]
-            self._name_source(name, activity_values.SOURCE)
+            self._note_value_source(name, activity_values.SOURCE)
 
     def _fill_from_earlier_sheet(self, records: Sequence[RecordVersion]) -> None:
         """Prefill the form from an earlier sheet of another kind in the proposal, if required fields are still empty.
@@ -230,9 +230,9 @@ class PageForm:
         for name, value in carried_values(record, source).items():
             if name in self.names:
                 self.form.initial[name] = value
-                self._name_source(name, kind_of(source).label)
+                self._note_value_source(name, kind_of(source).label)
 
-    def _name_source(self, name: str, source: str) -> None:
+    def _note_value_source(self, name: str, source: str) -> None:
         """Replace a prefilled field's help text with a note that its value came from `source`.
 
         A filled field needs no example, but the explanation of a legal term is kept.
@@ -245,7 +245,7 @@ class PageForm:
 
         Checked grounds stay, so that they can be unchecked.
         """
-        families = open_families(self.record)
+        families = allowed_families(self.record)
         kept = {ground for family in families for ground in family.grounds}
         kept |= {*getattr(self.record, "grounds", ())}
         field = cast(forms.ChoiceField, self.form.fields["grounds"])
@@ -258,7 +258,7 @@ class PageForm:
     def _offer(self, question: Question) -> None:
         answer = [code for code in question.answer(self.record) if code != stored_answers.LEFT_OPEN]
         answer = [stored_answers.UNCONFIRMED] if answer == [stored_answers.UNPRINTED] else answer
-        labels = {code: one.label for code, one in question.choices.items()} | stored_answers.ADDED
+        labels = {code: one.label for code, one in question.choices.items()} | stored_answers.EXTRA_CHOICES
         own, ticked = question.own_words(answer), [one if one in labels else stored_answers.OTHER for one in answer]
         self.form.fields[question.key] = (forms.MultipleChoiceField if question.multiple else forms.ChoiceField)(
             label=question.label,
@@ -327,7 +327,7 @@ class PageForm:
     def _word(self, question: Question, fields: Sequence[forms.BoundField]) -> str:
         return question.word(*fields)
 
-    def _is_called(self, question: Question, sheet: RecordVersion) -> bool:
+    def _is_applicable(self, question: Question, sheet: RecordVersion) -> bool:
         """Return whether the question applies, given the values in `sheet`.
 
         The base implementation always returns True.
@@ -343,14 +343,14 @@ class PageForm:
         if not form.is_bound:
             return False
         form.is_valid()  # invalid fields are skipped below, so that all errors show at once
-        self.values = self._typed_values()
+        self.values = self._entered_values()
         self.typed = copy(self.record)
         for name, value in self.values.items():
             setattr(self.typed, name, value)
         self.answers = {
             question: self._answer(question, is_strict)
             for question in question_definitions.in_written_order(self.record, self.choices)
-            if self._is_called(question, self.typed) and question.key in form.cleaned_data
+            if self._is_applicable(question, self.typed) and question.key in form.cleaned_data
             if f"{question.key}_other" in form.cleaned_data
         }
         missing = [*missing_fields(self.typed), *(["volume"] if self.values.get("volume") == "" else [])]
@@ -359,7 +359,7 @@ class PageForm:
                 form.add_error(name, form.fields[name].error_messages["required"])
         return not form.errors
 
-    def _typed_values(self) -> dict[str, object]:
+    def _entered_values(self) -> dict[str, object]:
         given = self.form.cleaned_data
         values = {name: given[name] for name in [*self.names, *(one.name for one in self.texts)] if name in given}
         if "criterion" in values:
@@ -407,7 +407,7 @@ class PageForm:
         elif ticked == [stored_answers.UNCONFIRMED] and question.cell:
             is_accepted_so = self.record.valid_from and question.answer(self.record) == ticked
             return ticked if is_accepted_so else [stored_answers.UNPRINTED]
-        return [stored_answers.OWN + own if one == stored_answers.OTHER else one for one in ticked]
+        return [stored_answers.OTHER_TEXT_PREFIX + own if one == stored_answers.OTHER else one for one in ticked]
 
     @property
     def shared_blocks(self) -> list[Block]:

@@ -15,7 +15,7 @@ from nerima_core.organization import features
 from nerima_core.web.interview import Block, Group, Section, columns
 from registry.activities.models import ActivityVersion
 from registry.records.interview import question_definitions, stored_answers
-from registry.records.interview.answer_reuse import with_copy
+from registry.records.interview.answer_reuse import prefilled_from
 from registry.records.interview.forms import NO_SYSTEM, NOTHING_KEPT, PROVIDER, PageForm
 from registry.records.interview.question_definitions import Question
 from registry.records.interview.steps import applies, questions_left
@@ -27,10 +27,10 @@ from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, 
 from registry.records.sheets.legal_grounds import (
     BETWEEN_ORGANS,
     CURRENT_GROUNDS,
-    Family,
+    GroundFamily,
+    allowed_families,
     families_by_body,
     number_family,
-    open_families,
 )
 
 _NUMBERED = re.compile(r"[(（]?(\d+)[)）.．]?\s*(.+)")
@@ -71,7 +71,7 @@ class SheetPage(PageForm):
         self.copy_note = f"「{source.shown_title}」から写しました。" if source else ""
         questions = self._questions(record)
         if source and data is None:
-            record, copied = with_copy(record, source, questions)
+            record, copied = prefilled_from(record, source, questions)
             if getattr(source, "providing_activity_id", None):
                 copied.append(PROVIDER)
             self.origins = dict.fromkeys(copied, self.copy_note)
@@ -93,7 +93,7 @@ class SheetPage(PageForm):
         return questions_left(record, self.records)
 
     def _word(self, question: Question, fields: Sequence[forms.BoundField]) -> str:
-        question.word_rows(*fields)
+        question.apply_labels(*fields)
         return ""
 
     def _fill_from(self, activity: ActivityVersion | None) -> None:
@@ -102,7 +102,7 @@ class SheetPage(PageForm):
         if "volume" in self.origins:  # a sheet seldom covers its whole activity, so that count is only suggested
             del self.origins["volume"], self.form.initial["volume"]
 
-    def _name_source(self, name: str, source: str) -> None:
+    def _note_value_source(self, name: str, source: str) -> None:
         self.origins[name] = f"{source}から引き継ぎました。異なる場合は、修正してください。"
 
     def _finished(self, block: Block) -> Block:
@@ -111,7 +111,7 @@ class SheetPage(PageForm):
         return replace(
             block,
             origins=self.origins,
-            is_shut=not self._is_called(question, self.record),
+            is_shut=not self._is_applicable(question, self.record),
             is_routine=bool({"business": self.record.responsible, "provider": self.provider}.get(question.key)),
             aid="records/_registered_values.html" if self.items in names else "",
         )
@@ -122,7 +122,7 @@ class SheetPage(PageForm):
         ticked = self.form["grounds"].value() or []
         self._offer_grounds([*families_by_body(self.record), *between, number_family(self.record)], ticked)
 
-    def _offer_grounds(self, families: Sequence[Family], ticked: Sequence[str]) -> None:
+    def _offer_grounds(self, families: Sequence[GroundFamily], ticked: Sequence[str]) -> None:
         grounds = [ground for family in families for ground in family.grounds]
         grounds += [CURRENT_GROUNDS[code] for code in ticked if code in CURRENT_GROUNDS]
         field = cast(forms.ChoiceField, self.form.fields["grounds"])
@@ -138,7 +138,7 @@ class SheetPage(PageForm):
             return not all(linkage.partner_name for linkage in linkages)
         return "line" in (self.form["handover"].value() or []) and features.is_on(LINKAGE.code)
 
-    def _is_called(self, question: Question, sheet: RecordVersion) -> bool:
+    def _is_applicable(self, question: Question, sheet: RecordVersion) -> bool:
         if question.when == "open_term" and not (getattr(sheet, "continues_from", "") or question.answer(sheet)):
             return False  # the period has not been entered yet
         if question.when == "fixed_term" and self.form[question.key].value():
@@ -151,14 +151,14 @@ class SheetPage(PageForm):
         if not self.form.is_bound:
             return False
         super().is_valid(is_strict=is_strict)
-        self.blocks = [replace(block, is_shut=self._stays_shut(block)) for block in self.blocks]
+        self.blocks = [replace(block, is_shut=self._stays_hidden(block)) for block in self.blocks]
         self._refuse_contrary_choices()
-        self._refuse_backward_period()
+        self._reject_backward_period()
         if is_strict:
             self._require_categories()
             self._require_provider()
             self._require_sentence()
-            self._refuse_closed_grounds()
+            self._reject_unavailable_grounds()
         self._check_start(is_strict)
         if not is_strict:
             self._set_errors_aside()
@@ -182,7 +182,7 @@ class SheetPage(PageForm):
             self.answers.pop(question_definitions.questions().get(key), None)  # type: ignore[arg-type]
             del form.errors[name]
 
-    def _stays_shut(self, block: Block) -> bool:
+    def _stays_hidden(self, block: Block) -> bool:
         return block.is_shut and not self.answers.get(cast(Question, block.question)) and not self._has_error(block)
 
     def _has_error(self, block: Block) -> bool:
@@ -196,7 +196,7 @@ class SheetPage(PageForm):
         if given.get("cloud") == "yes" and given.get("erasure") == NOTHING_KEPT and features.is_on(OUTSOURCING.code):
             self.form.add_error("erasure", "クラウドに保存する場合は、「相手方には保存しない」を選択できません。")
 
-    def _refuse_backward_period(self) -> None:
+    def _reject_backward_period(self) -> None:
         """Add an error to the end date if it precedes the start.
 
         It replaces the model's error, which names no field.
@@ -234,11 +234,11 @@ class SheetPage(PageForm):
                 words = f"「{field.label}」の欄に記載する回答がありません。「未確認」以外を1つ以上選択してください。"
                 self.form.add_error(first.key, words)
 
-    def _refuse_closed_grounds(self) -> None:
+    def _reject_unavailable_grounds(self) -> None:
         ticked = self.form.cleaned_data.get("grounds")
         if not ticked or not is_judged_by_act(self.typed):
             return
-        families = open_families(self.typed)
+        families = allowed_families(self.typed)
         if set(ticked) - {ground for family in families for ground in family.grounds}:
             self._offer_grounds(families, ticked)
             titles = "または".join(f"「{family.title}」" for family in families)
@@ -248,7 +248,7 @@ class SheetPage(PageForm):
         written = {line for question in self.choices for line in question.written_on(self.record)}
         return {line for line in str(field.value() or "").splitlines() if line.strip()} - written
 
-    def _text_names(self, names: Sequence[str]) -> list[str]:
+    def _editable_sentence_fields(self, names: Sequence[str]) -> list[str]:
         """Return which of `names` are multi-line text fields.
 
         A choice replaces a one-line field whole, so it needs no input.

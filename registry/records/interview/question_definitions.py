@@ -31,13 +31,13 @@ class Question(interview.Question):
     per_filing: bool = False
 
     @property
-    def called_kinds(self) -> set[str]:
+    def required_kinds(self) -> set[str]:
         """The codes of the record kinds for which one of the question's choices requires a sheet."""
         return {one.calls_for for one in self.choices.values()} - {""}
 
-    def may_call_for_more(self, records: Iterable[RecordVersion]) -> bool:
+    def may_require_another_sheet(self, records: Iterable[RecordVersion]) -> bool:
         """Return whether an answer could require a sheet of an enabled kind that is not among `records`."""
-        return any(map(features.is_on, self.called_kinds - {kind_of(one).code for one in records}))
+        return any(map(features.is_on, self.required_kinds - {kind_of(one).code for one in records}))
 
     def names(self, record: RecordVersion) -> list[str]:
         """Return the names of the fields that this question asks for on the record's kind of sheet."""
@@ -52,18 +52,25 @@ class Question(interview.Question):
         """Return the name of the record's field that receives this question's generated sentences, or ""
         if none does.
         """
-        return next(iter(present(record, self.into)), "")
+        return next(iter(editable_among(record, self.into)), "")
 
     def own_words(self, answer: Iterable[str]) -> str:
         """Return the free text entered for "other" (その他) in the answer, or ""."""
-        return next((one.removeprefix(stored_answers.OWN) for one in answer if one.startswith(stored_answers.OWN)), "")
+        return next(
+            (
+                one.removeprefix(stored_answers.OTHER_TEXT_PREFIX)
+                for one in answer
+                if one.startswith(stored_answers.OTHER_TEXT_PREFIX)
+            ),
+            "",
+        )
 
     def sentences(self, answer: Sequence[str]) -> list[str]:
         """Return the sentences that the answer writes on the sheet, including the line for "other" (その他)."""
         written = (localize(self.choices[one].sentence) for one in answer if one in self.choices)
-        return [line for line in (*written, self.own_line(answer)) if line]
+        return [line for line in (*written, self.other_line(answer)) if line]
 
-    def own_line(self, answer: Iterable[str]) -> str:
+    def other_line(self, answer: Iterable[str]) -> str:
         """Return the sheet's line for the free text entered for "other" (その他), or "".
 
         A fragment such as 「退園の1年後」 is prefixed with the question's label, as it is unclear among other
@@ -131,12 +138,12 @@ def page_url(record: RecordVersion) -> str:
     return reverse("answer_questions", args=[kind_of(record), record.pk])
 
 
-def present(record: RecordVersion, names: Iterable[str]) -> list[str]:
+def editable_among(record: RecordVersion, names: Iterable[str]) -> list[str]:
     """Return the fields in `names` that are editable on the record's kind of sheet."""
     return [name for name in names if name in kind_of(record).editable]
 
 
-def settled(records: Sequence[RecordVersion]) -> set[str]:
+def answered_checks(records: Sequence[RecordVersion]) -> set[str]:
     """Return the names of the checks, and parts of checks, that a choice has answered on every sheet with that
     question.
 
@@ -148,7 +155,7 @@ def settled(records: Sequence[RecordVersion]) -> set[str]:
     return {name for one, answer in asked if answer for name in one.settles} - unanswered
 
 
-def in_cell(record: RecordVersion, cell: str) -> str:
+def answers_in_cell(record: RecordVersion, cell: str) -> str:
     """Return the text of the answers that one cell of the record's sheet prints.
 
     The sheet of an end (終了) prints the answers of the record that it ends.
@@ -166,6 +173,9 @@ def measures_of(records: Iterable[RecordVersion]) -> list[str]:
     edits.
     """
     texts = (
-        getattr(one, name) for one in records if one.answers for name in present(one, ["linkage_form", "protection"])
+        getattr(one, name)
+        for one in records
+        if one.answers
+        for name in editable_among(one, ["linkage_form", "protection"])
     )
     return list(dict.fromkeys(line for text in texts for line in text.splitlines() if line.strip()))

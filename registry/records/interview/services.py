@@ -14,19 +14,19 @@ from registry.records.interview.forms import PageArguments
 from registry.records.interview.linked_contracts import linkages_beside
 from registry.records.interview.question_definitions import Question, in_written_order, questions_of
 from registry.records.interview.shared_answers import contracts_beside
-from registry.records.interview.steps import followers
+from registry.records.interview.steps import sheets_sharing_answers
 from registry.records.models import LinkageVersion, OutsourcingVersion, PaperSection, Proposal, RecordVersion
 from registry.records.planning.procedures import Plan
 from registry.records.planning.services.planning import start_proposal
 from registry.records.proposals.services import drafting
 from registry.records.proposals.services.locks import lock_proposal
-from registry.records.proposals.services.titles import offered_title
-from registry.records.review.checks.procedures import called_for, chosen_for, is_missing
+from registry.records.proposals.services.titles import suggested_title
+from registry.records.review.checks.procedures import is_missing, kinds_required_by_choices, required_kinds
 from registry.records.sheets import sharing
 from registry.records.sheets.contract_titles import contract_title
 from registry.records.sheets.data_categories import FIELDS as CATEGORIES
 from registry.records.sheets.handled_items import with_received, without_received
-from registry.records.sheets.inherited_values import carried_values, said_on
+from registry.records.sheets.inherited_values import carried_values, corresponding_value
 from registry.records.sheets.kinds import RecordKind, kind_of
 
 Answers = Mapping[Question, list[str]]
@@ -58,15 +58,15 @@ def answer_page(record: RecordVersion, *, page: PageArguments, actor: Actor) -> 
         remaining += answer_questions(
             record, questions=list(called), values={}, answers=called, lock=None, actor=actor, alone=page["alone"]
         )
-    _follow_on_proposal(lock_proposal(record.proposal), page["answers"], actor)
+    _update_proposal(lock_proposal(record.proposal), page["answers"], actor)
     return remaining
 
 
-def _follow_on_proposal(proposal: Proposal, answers: Answers, actor: Actor) -> None:
+def _update_proposal(proposal: Proposal, answers: Answers, actor: Actor) -> None:
     """Give an untitled proposal a title once its sheets suggest one, and record whether it creates a new personal data
     file.
     """
-    if proposal.title == UNTITLED and (title := offered_title(proposal.records())):
+    if proposal.title == UNTITLED and (title := suggested_title(proposal.records())):
         proposal.store_as(actor, action="edit_proposal", title=title, lock=proposal.lock + 1)
     answer = answers.get(question_definitions.questions()["makes_file"])
     if answer and (answer == ["yes"]) != ("file" in proposal.further_procedures):
@@ -84,7 +84,7 @@ def add_missing_sheet(proposal: Proposal, *, kind: RecordKind, actor: Actor) -> 
     if added := next((one for one in records if kind_of(one) is kind), None):
         return added
     (record,) = drafting.add_records(proposal, kind=kind, activities=[], actor=actor)
-    if not (source := next((one for one in records if kind in called_for(one)), None)):
+    if not (source := next((one for one in records if kind in required_kinds(one)), None)):
         return record
     values = {"subject": contract_title(proposal.title)} | carried_values(record, source)
     values |= {name: getattr(source, name) for name in ("activity", "department_name", "responsible", *CATEGORIES)}
@@ -126,7 +126,7 @@ def answer_questions(
     records = lock_proposal(record.proposal).records()
     before = next((one for one in records if one == record), record)
     shared = [question for question in questions if question not in alone]
-    following = followers(before, shared, records, fills_earlier=fills_earlier)
+    following = sheets_sharing_answers(before, shared, records, fills_earlier=fills_earlier)
     saved = _save(before, values, answers, before.lock if lock is None else lock, actor, partner_change)
     current = list(records)
     for other, its_questions in following.items():
@@ -143,10 +143,12 @@ def answer_questions(
         _share_received_items(before, passed_on, current, actor)
     if isinstance(before, OutsourcingVersion) and isinstance(passed_on, OutsourcingVersion):
         _share_last_day(before, passed_on, current, actor)
-    for kind in chosen_for(saved):
-        if kind not in chosen_for(before) or any(_new_gaps(kind, before, passed_on, current)):
-            _serve_called_sheet(kind, before, passed_on, actor)
-    return [one.label for one, answer in answers.items() if _leaves_sentence(before, one, answer)]
+    for kind in kinds_required_by_choices(saved):
+        if kind not in kinds_required_by_choices(before) or any(
+            _new_values_for_blanks(kind, before, passed_on, current)
+        ):
+            _add_or_fill_required_sheet(kind, before, passed_on, actor)
+    return [one.label for one, answer in answers.items() if _old_sentence_may_remain(before, one, answer)]
 
 
 def _shared_values(
@@ -156,7 +158,7 @@ def _shared_values(
     if type(other) is type(before):  # a text that was equal stays equal when it is reworded
         texts = filter(None, (question.target(other) for question in questions))
         names += [name for name in texts if getattr(other, name) == getattr(before, name)]
-    carried = {name: said_on(saved, other, name) for name in names}
+    carried = {name: corresponding_value(saved, other, name) for name in names}
     link = {"activity": saved.activity} if "activity_name" in names else {}
     return {name: value for name, value in carried.items() if value is not None} | link
 
@@ -193,7 +195,7 @@ def _share_received_items(
         _save(other, {"items": with_received(items, saved)}, {}, other.lock, actor)
 
 
-def _serve_called_sheet(kind: RecordKind, before: RecordVersion, saved: RecordVersion, actor: Actor) -> None:
+def _add_or_fill_required_sheet(kind: RecordKind, before: RecordVersion, saved: RecordVersion, actor: Actor) -> None:
     """Add the sheet of `kind` that an answer newly requires, or else fill the existing sheet's blanks from the new
     answers.
 
@@ -201,26 +203,28 @@ def _serve_called_sheet(kind: RecordKind, before: RecordVersion, saved: RecordVe
     Filling its blanks avoids asking the same things again in other words.
     """
     records = saved.proposal.records()
-    if kind not in chosen_for(before) and is_missing(kind, saved, records):
+    if kind not in kinds_required_by_choices(before) and is_missing(kind, saved, records):
         add_missing_sheet(saved.proposal, kind=kind, actor=actor)
     else:
-        for other, values in _new_gaps(kind, before, saved, records):
+        for other, values in _new_values_for_blanks(kind, before, saved, records):
             _save(other, values, {}, other.lock, actor)
 
 
-def _new_gaps(
+def _new_values_for_blanks(
     kind: RecordKind, before: RecordVersion, saved: RecordVersion, records: Sequence[RecordVersion]
 ) -> Iterator[tuple[RecordVersion, dict[str, object]]]:
     """Yield each later new sheet of `kind`, with the values that this save newly provides for its blank fields."""
     for other in records[records.index(saved) + 1 :]:
         if kind_of(other) is kind and not other.is_change:
-            known = _gaps(other, before)
-            values = {name: value for name, value in _gaps(other, saved).items() if value != known.get(name)}
+            known = _values_for_blanks(other, before)
+            values = {
+                name: value for name, value in _values_for_blanks(other, saved).items() if value != known.get(name)
+            }
             if values:
                 yield other, values
 
 
-def _gaps(record: RecordVersion, source: RecordVersion) -> dict[str, object]:
+def _values_for_blanks(record: RecordVersion, source: RecordVersion) -> dict[str, object]:
     values = carried_values(record, source)
     if getattr(record, "partner_name", "") == getattr(source, "partner_name", ""):
         values |= {name: getattr(source, name) for name in CATEGORIES if not getattr(record, name)}
@@ -246,7 +250,7 @@ def _save(
             takes_lines = isinstance(record._meta.get_field(name), TextField)
             old = question.written_on(record)
             new = question.sentences(answer)
-            values[name] = _rewritten(text, old, new, closing) if takes_lines or not new else "、".join(new)
+            values[name] = _replace_sentences(text, old, new, closing) if takes_lines or not new else "、".join(new)
     given = stored_answers.read(record.answers) | {question.key: answer for question, answer in answers.items()}
     given = {key: answer for key, answer in given.items() if answer}
     return drafting.edit_record(
@@ -254,7 +258,7 @@ def _save(
     )
 
 
-def _rewritten(text: str, old: Sequence[str], new: Sequence[str], closing: Sequence[str]) -> str:
+def _replace_sentences(text: str, old: Sequence[str], new: Sequence[str], closing: Sequence[str]) -> str:
     """Return `text` with the `old` sentences replaced by the `new` ones, keeping every other line.
 
     If no old sentence is present, the new ones go before the `closing` sentences, or at the end.
@@ -266,7 +270,7 @@ def _rewritten(text: str, old: Sequence[str], new: Sequence[str], closing: Seque
     return "\n".join([*kept[:at], *(one for one in new if one not in kept and one not in old), *kept[at:]])
 
 
-def _leaves_sentence(record: RecordVersion, question: Question, answer: Sequence[str]) -> bool:
+def _old_sentence_may_remain(record: RecordVersion, question: Question, answer: Sequence[str]) -> bool:
     dropped = {*question.written_on(record)} - {*question.sentences(answer)}
     if not (dropped and (name := question.target(record))):
         return False

@@ -4,10 +4,10 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from registry.records.interview.question_definitions import Question
 from registry.records.models import LinkageVersion, OutsourcingVersion, RecordVersion
-from registry.records.review.checks.procedures import chosen_for
+from registry.records.review.checks.procedures import kinds_required_by_choices
 from registry.records.sheets import sharing
 from registry.records.sheets.handled_items import without_received
-from registry.records.sheets.inherited_values import gaps_for, said_on
+from registry.records.sheets.inherited_values import corresponding_value, fillable_fields
 from registry.records.sheets.kinds import kind_of, sheet_name
 
 Following = Mapping[RecordVersion, Sequence[Question]]
@@ -78,8 +78,8 @@ def _filled(
             if type(other) is type(record) and _names_own_counterpart(record, names):
                 continue
             main = [field.name for field in question.sheet_fields(other) if not field.is_folded]
-            yield other, [name for name in main if said_on(record, other, name) is not None]
-        elif _was_called_by(other, record) and (gaps := gaps_for(other, record, names)):
+            yield other, [name for name in main if corresponding_value(record, other, name) is not None]
+        elif _was_called_by(other, record) and (gaps := fillable_fields(other, record, names)):
             yield other, gaps
 
 
@@ -92,4 +92,6 @@ def _names_own_counterpart(record: RecordVersion, names: Sequence[str]) -> bool:
 
 
 def _was_called_by(other: RecordVersion, record: RecordVersion) -> bool:
-    return other.position > record.position and not other.is_change and kind_of(other) in chosen_for(record)
+    return (
+        other.position > record.position and not other.is_change and kind_of(other) in kinds_required_by_choices(record)
+    )

@@ -17,7 +17,7 @@ from registry.records.interview.forms import PROVIDER, PageArguments
 from registry.records.interview.pages import SheetPage
 from registry.records.interview.question_definitions import Question
 from registry.records.models import Proposal, RecordVersion
-from registry.records.planning.forms import SAME_ACTIVITY, OwnActivityField, QuestionsForm, intentions
+from registry.records.planning.forms import SAME_ACTIVITY, OwnActivityField, QuestionsForm, intention_choices
 from registry.records.planning.procedures import Plan
 from registry.records.sheets.forms.by_kind import FORMS
 from registry.records.sheets.kinds import KINDS, LINKAGE, RecordKind
@@ -84,7 +84,7 @@ class StartPage(SheetPage):
         )
         form.fields["further_kinds"] = forms.MultipleChoiceField(
             label="併せて行うこと",
-            choices=[(code, words) for code, words in intentions() if KINDS[code] is not self.kinds[0]],
+            choices=[(code, words) for code, words in intention_choices() if KINDS[code] is not self.kinds[0]],
             initial=[kind.code for kind in self.kinds[1:]],
             required=False,
             widget=forms.CheckboxSelectMultiple({"class": "boxes-v"}),
@@ -96,7 +96,7 @@ class StartPage(SheetPage):
         if lacks_head:
             form.initial["responsible"] = f"{self.departments[0].name}長"
             form["responsible"].help_text = "責任者が未入力のため、候補を表示しています。職名を確認してください。"
-        _BUSINESS.word_rows(*(form[name] for name in names))
+        _BUSINESS.apply_labels(*(form[name] for name in names))
         more = [form[name] for name in ("title", "responsible", "further_kinds")]
         self.blocks = [Block(_BUSINESS, "", [form[name] for name in names], more), *self.blocks]
         self.groups[0] = replace(self.groups[0], questions=[_BUSINESS, *self.groups[0].questions])
@@ -121,13 +121,13 @@ class StartPage(SheetPage):
             return cast(Department, activity.department)
         return cast(Department, given.get("department") or self.record.proposal.department)
 
-    def _typed_values(self) -> dict[str, object]:
+    def _entered_values(self) -> dict[str, object]:
         self.record.proposal.department = self._department()
-        return super()._typed_values() | {"responsible": self.form.cleaned_data.get("responsible", "")}
+        return super()._entered_values() | {"responsible": self.form.cleaned_data.get("responsible", "")}
 
     def plan(self) -> Plan:
         given = self.form.cleaned_data
-        further = [KINDS[code] for code, _ in intentions() if code in given.get("further_kinds", [])]
+        further = [KINDS[code] for code, _ in intention_choices() if code in given.get("further_kinds", [])]
         activity = given.get("activity")
         name = activity.name if activity else given.get("activity_name", "")
         return Plan(self._department(), [self.kinds[0], *further], activity, name)

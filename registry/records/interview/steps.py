@@ -13,11 +13,11 @@ from registry.records.models import Proposal, RecordVersion
 from registry.records.planning.recipient_lists import may_be_repeated
 from registry.records.proposals.progress import hand_on_url
 from registry.records.review.checks import RULES
-from registry.records.review.checks.procedures import chosen_for
+from registry.records.review.checks.procedures import kinds_required_by_choices
 from registry.records.review.checks.reading import Reading
 from registry.records.review.services.completeness import missing_fields
 from registry.records.sheets import sharing
-from registry.records.sheets.inherited_values import said_on
+from registry.records.sheets.inherited_values import corresponding_value
 from registry.records.sheets.kinds import OUTSOURCING, is_judged_by_act, kind_of
 from registry.records.sheets.kinds.base import is_empty
 
@@ -47,7 +47,7 @@ def applies(question: Question, record: RecordVersion, records: Sequence[RecordV
     if not question.when or question.answer(record) not in ([], [stored_answers.LEFT_OPEN]):
         return True
     if question.when == "sheet":  # asked only to find out whether another sheet is needed
-        return question.may_call_for_more(records)
+        return question.may_require_another_sheet(records)
     if question.when == "linked_contract":
         return may_end_a_linkage(record, records)
     return _CONDITIONS[question.when](record)
@@ -62,10 +62,10 @@ def _is_alike(record: RecordVersion, earlier: RecordVersion, question: Question)
     # A choice replaces a one-line field whole, whereas a long text keeps its other lines.
     replaced = [target] if target and not isinstance(record._meta.get_field(target), TextField) else []
     names = [*kind_of(record).counterpart, *replaced]
-    return sharing.are_of_two_activities(record, earlier) and not sharing.differing(record, earlier, names)
+    return sharing.are_of_two_activities(record, earlier) and not sharing.differing_fields(record, earlier, names)
 
 
-def follows(record: RecordVersion, earlier: RecordVersion, question: Question) -> bool:
+def shares_answer(record: RecordVersion, earlier: RecordVersion, question: Question) -> bool:
     """Return whether two sheets share one answer to the question.
 
     They do if both are asked it, they concern the same partner, and their answers agree so far.
@@ -77,7 +77,7 @@ def follows(record: RecordVersion, earlier: RecordVersion, question: Question) -
     partners = {one.partner_name for one in (record, earlier) if hasattr(one, "partner_name")}
     if len(partners) > 1 and question.key != "business":
         return False
-    said = [(getattr(record, name), said_on(earlier, record, name)) for name in question.names(record)]
+    said = [(getattr(record, name), corresponding_value(earlier, record, name)) for name in question.names(record)]
     is_same = all(other is None or own == other or (is_empty(own) and is_empty(other)) for own, other in said)
     return is_same and question.answer(record) == question.answer(earlier)
 
@@ -89,7 +89,7 @@ def _is_implied(question: Question, record: RecordVersion, earlier: Sequence[Rec
     """
     for caller in earlier:
         implied = [code for code, choice in question.choices.items() if choice.calls_for == kind_of(caller).code]
-        if implied and question.answer(record) == implied and kind_of(record) in chosen_for(caller):
+        if implied and question.answer(record) == implied and kind_of(record) in kinds_required_by_choices(caller):
             return True
     return False
 
@@ -99,15 +99,15 @@ def _is_answered_by(record: RecordVersion, earlier: RecordVersion, question: Que
 
     A partial answer is not enough: a contract takes its first day from a linkage, but is still asked for its last.
     """
-    if not follows(record, earlier, question):
+    if not shares_answer(record, earlier, question):
         return False
     if type(record) is type(earlier):
         return True
     main = [field.name for field in question.sheet_fields(record) if not field.is_folded]
-    return all(said_on(earlier, record, name) is not None for name in main)
+    return all(corresponding_value(earlier, record, name) is not None for name in main)
 
 
-def followers(
+def sheets_sharing_answers(
     record: RecordVersion,
     questions: Sequence[Question],
     records: Sequence[RecordVersion],
@@ -119,7 +119,7 @@ def followers(
     Only later sheets count, unless `fills_earlier` is set.
     """
     others = [other for other in records if other != record and (fills_earlier or other.position > record.position)]
-    shared = {other: [question for question in questions if follows(other, record, question)] for other in others}
+    shared = {other: [question for question in questions if shares_answer(other, record, question)] for other in others}
     return {one: its for one, its in shared.items() if its}
 
 
@@ -140,7 +140,7 @@ def questions_left(record: RecordVersion, records: Sequence[RecordVersion]) -> l
     ]
 
 
-def _is_awaited(record: RecordVersion, records: Sequence[RecordVersion]) -> bool:
+def _has_open_questions(record: RecordVersion, records: Sequence[RecordVersion]) -> bool:
     missing = set(missing_fields(record))
     if record.position == 1 and record.answers.get("makes_file") == [stored_answers.LEFT_OPEN]:
         return True
@@ -151,12 +151,12 @@ def _is_awaited(record: RecordVersion, records: Sequence[RecordVersion]) -> bool
     )
 
 
-def first_awaited(among: Sequence[RecordVersion], records: Sequence[RecordVersion]) -> RecordVersion | None:
+def first_unfinished_sheet(among: Sequence[RecordVersion], records: Sequence[RecordVersion]) -> RecordVersion | None:
     """Return the first sheet in `among` that has open questions, or None.
 
     Changes are skipped, because they are edited on the sheet and not in the interview.
     """
-    return next((record for record in among if not record.is_change and _is_awaited(record, records)), None)
+    return next((record for record in among if not record.is_change and _has_open_questions(record, records)), None)
 
 
 def resume_url(user: User, proposal: Proposal) -> str:
@@ -168,5 +168,5 @@ def resume_url(user: User, proposal: Proposal) -> str:
     records = proposal.records()
     if not records:
         return reverse("add_record", args=[proposal.pk])
-    awaited = None if proposal.return_reason else first_awaited(records, records)
+    awaited = None if proposal.return_reason else first_unfinished_sheet(records, records)
     return page_url(awaited) if awaited else hand_on_url(user, proposal, records)

@@ -9,18 +9,18 @@ from nerima_core.web.interview import fixture
 Stored = Mapping[str, Sequence[str]]
 
 OTHER, UNCONFIRMED = "other", "unconfirmed"
-OWN = f"{OTHER}:"  # prefix of the free text entered for "other"
+OTHER_TEXT_PREFIX = f"{OTHER}:"  # prefix of the free text entered for "other"
 LEFT_OPEN = "left_open"  # skipped: counts as unconfirmed (未確認), but no cell prints it
 UNPRINTED = "unprinted"  # 未確認 that its cell does not print; earlier releases stored and printed UNCONFIRMED
 UNKNOWN = frozenset({UNCONFIRMED, LEFT_OPEN, UNPRINTED})
 CHOOSE = "選択してください。分からない場合は「未確認」を選択します。"
-ADDED = {OTHER: "その他", UNCONFIRMED: "未確認"}  # added to the choices of every question
+EXTRA_CHOICES = {OTHER: "その他", UNCONFIRMED: "未確認"}  # added to the choices of every question
 
 
-def _coded(key: str, label: str) -> str:
+def _code_of_label(key: str, label: str) -> str:
     """Return the code for a choice label stored by release 0.4.0. An unknown label becomes free text for "other"."""
     codes: dict[str, str] = fixture("interview-released")[key].get("choices", {}) | {"未確認": UNCONFIRMED}
-    return codes.get(label, OWN + label)
+    return codes.get(label, OTHER_TEXT_PREFIX + label)
 
 
 def read(stored: Stored) -> dict[str, list[str]]:
@@ -30,19 +30,21 @@ def read(stored: Stored) -> dict[str, list[str]]:
     """
     keys = {one["label"]: key for key, one in fixture("interview-released").items()}
     return {
-        keys.get(name, name): [_coded(keys[name], label) for label in answer] if name in keys else list(answer)
+        keys.get(name, name): [_code_of_label(keys[name], label) for label in answer] if name in keys else list(answer)
         for name, answer in stored.items()
     }
 
 
 def words(key: str, answer: Sequence[str]) -> str:
     """Return the answer to the question `key` as display text."""
-    labels = ADDED | {code: one["label"] for code, one in fixture("interview")["questions"][key]["choices"].items()}
+    labels = EXTRA_CHOICES | {
+        code: one["label"] for code, one in fixture("interview")["questions"][key]["choices"].items()
+    }
     labels |= dict.fromkeys(UNKNOWN, labels[UNCONFIRMED])
-    return "、".join(labels.get(code) or code.removeprefix(OWN) for code in answer)
+    return "、".join(labels.get(code) or code.removeprefix(OTHER_TEXT_PREFIX) for code in answer)
 
 
-def lasting(stored: Stored) -> dict[str, list[str]]:
+def inheritable_answers(stored: Stored) -> dict[str, list[str]]:
     """Return the stored answers that a change (変更) inherits: all except those that apply to one filing only."""
     questions = fixture("interview")["questions"]
     return {key: answer for key, answer in read(stored).items() if not questions[key].get("per_filing")}
@@ -50,7 +52,7 @@ def lasting(stored: Stored) -> dict[str, list[str]]:
 
 def merged(own: Stored, old: Stored, new: Stored) -> dict[str, list[str]]:
     """Return `own`, with each inheritable answer that still equals the one in `old` replaced by the one in `new`."""
-    answers, before, after = read(own), lasting(old), lasting(new)
+    answers, before, after = read(own), inheritable_answers(old), inheritable_answers(new)
     taken = {key: after.get(key, []) for key in before | after if answers.get(key) == before.get(key)}
     return {key: answer for key, answer in (answers | taken).items() if answer or key not in taken}
 

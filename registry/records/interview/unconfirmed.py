@@ -37,7 +37,7 @@ def _is_unknown(sentence: str) -> bool:
     return bool(_UNKNOWN.search(unicodedata.normalize("NFKC", sentence).strip()))
 
 
-def says_unknown(text: str) -> bool:
+def has_unconfirmed_sentence(text: str) -> bool:
     return any(map(_is_unknown, _SENTENCE.findall(text)))
 
 
@@ -63,20 +63,22 @@ def unconfirmed_of(record: RecordVersion, records: Sequence[RecordVersion]) -> l
         checks |= dict.fromkeys(question.names(record), question.check)
         answer = question.answer(record)
         typed = question.own_words(answer)
-        own |= {typed, question.own_line(answer)}
-        is_skipped = question.when == "sheet" and record.answers and not answer and question.may_call_for_more(records)
-        if is_skipped or stored_answers.UNKNOWN.intersection(answer) or says_unknown(typed):
+        own |= {typed, question.other_line(answer)}
+        is_skipped = (
+            question.when == "sheet" and record.answers and not answer and question.may_require_another_sheet(records)
+        )
+        if is_skipped or stored_answers.UNKNOWN.intersection(answer) or has_unconfirmed_sentence(typed):
             found.append(Unconfirmed(question.label, question.check, question_url(record, question=question.key)))
     for name in kind.editable:
         value = record.serializable_value(name)
         lines = {*value.splitlines()} - own if isinstance(value, str) else ()
         is_pending = name == "volume" and value.strip() in counts.UNKNOWN
-        if is_pending or (name in CATEGORIES and not value) or any(map(says_unknown, lines)):
+        if is_pending or (name in CATEGORIES and not value) or any(map(has_unconfirmed_sentence, lines)):
             found.append(Unconfirmed(kind.label_of(name), checks.get(name, ""), question_url(record, field=name)))
     return found
 
 
-def left_for_paper(records: Sequence[RecordVersion]) -> list[tuple[str, str, list[Question]]]:
+def skipped_paper_questions(records: Sequence[RecordVersion]) -> list[tuple[str, str, list[Question]]]:
     """Return (sheet label, page URL, questions) for each sheet whose folded questions were skipped.
 
     A paper (資料) needs the answers to these questions.

@@ -23,7 +23,15 @@ from nerima_core.web import menu_counts
 from nerima_core.web.double_submit import create_once
 from nerima_core.web.error_handling import errors_to_form
 from nerima_core.web.inline_section_creation import NewSections, adds_sections
-from nerima_core.web.interview import choose_source, copy_source, goes_on, keep_unread, note_draft, paused, unread_on
+from nerima_core.web.interview import (
+    buffer_unsaved_input,
+    choose_source,
+    copy_source,
+    goes_on,
+    remember_created_draft,
+    route_after_pause,
+    unsaved_input_for,
+)
 from nerima_core.web.side_effects import side_effects_as_message
 from registry.records.contracts.yearly_contracts import awaiting_renewal
 from registry.records.interview import answer_reuse, services
@@ -32,11 +40,11 @@ from registry.records.interview.pages import SheetPage
 from registry.records.interview.question_definitions import page_url
 from registry.records.interview.question_reasons import cause_of_sheet
 from registry.records.interview.start_forms import StartPage
-from registry.records.interview.steps import first_awaited, resume_url
+from registry.records.interview.steps import first_unfinished_sheet, resume_url
 from registry.records.interview.warnings import warn_of_sentences, warn_of_spare_sheets
 from registry.records.models import Partner, RecordVersion
 from registry.records.models.renewals import table_url
-from registry.records.planning.forms import INTENTIONS, QuestionsForm, intentions
+from registry.records.planning.forms import INTENTIONS, QuestionsForm, intention_choices
 from registry.records.planning.views import procedures
 from registry.records.proposals.progress import hand_on_url
 from registry.records.proposals.views.base import PROPOSALS, records_of
@@ -52,7 +60,7 @@ def find_procedures(request: SignedInRequest) -> HttpResponse:
     """Show the first interview page for the `kind` in the URL, or else the questionnaire that finds the right
     procedure.
     """
-    kinds = [KINDS[code] for code, _ in intentions() if code in request.GET.getlist("kind")]
+    kinds = [KINDS[code] for code, _ in intention_choices() if code in request.GET.getlist("kind")]
     if kinds and _QUESTIONNAIRE.isdisjoint(request.GET):
         return _start(request, kinds)
     return procedures.find_procedures(request)
@@ -77,7 +85,7 @@ def _start(request: SignedInRequest, kinds: Sequence[RecordKind], sections: NewS
         with errors_to_form(asked.form):
             proposal = create_once(request, start, draft_name="title")
             records = proposal.records()
-            note_draft(request, page_url(records[0]))
+            remember_created_draft(request, page_url(records[0]))
             _keep_unread(request, asked, records[0])
             warn_of_duplicates(request, [], records)
             return htmx_redirect(request, _next_url(request, records[0], records, source))
@@ -86,7 +94,7 @@ def _start(request: SignedInRequest, kinds: Sequence[RecordKind], sections: NewS
 
 def _keep_unread(request: SignedInRequest, asked: SheetPage, record: RecordVersion) -> None:
     unread = {name: value for name, value in asked.unread.items() if value and name != "activity"}
-    keep_unread(request, page_url(record), unread, [str(asked.form[name].label) for name in unread])
+    buffer_unsaved_input(request, page_url(record), unread, [str(asked.form[name].label) for name in unread])
 
 
 def _with_sections[Page: SheetPage](sections: NewSections, make: Callable[[], Page]) -> Page:
@@ -132,11 +140,11 @@ def _next_url(
 
     If the answers were copied from `source`, a next sheet of another kind is prefilled from the same earlier proposal.
     """
-    if home := paused(request):
+    if home := route_after_pause(request):
         return home
     if "paper" in request.GET:
         return reverse("create_paper", args=[record.proposal_id])
-    following = first_awaited([other for other in records if other.position > record.position], records)
+    following = first_unfinished_sheet([other for other in records if other.position > record.position], records)
     if following is None:
         return hand_on_url(request.user, record.proposal, records)
     if source and type(following) is not type(source):
@@ -167,7 +175,7 @@ def resume_proposal(request: SignedInRequest, pk: int) -> HttpResponse:
     proposal = rules.find(PROPOSALS, request.user, "resume_proposal", pk=pk)
     if not rules.may_on(request.user, "edit_proposal", proposal):
         return htmx_redirect(request, proposal)
-    paused_pages = unread_on(request, *(page_url(record) for record in proposal.records()))
+    paused_pages = unsaved_input_for(request, *(page_url(record) for record in proposal.records()))
     return htmx_redirect(request, next(iter(paused_pages), "") or resume_url(request.user, proposal))
 
 
@@ -194,7 +202,7 @@ def answer_questions(request: SignedInRequest, kind: RecordKind, pk: int, sectio
         return question
     asked = _with_sections(sections, lambda: SheetPage(data, record, records, source))
     if data is None:
-        for unread in unread_on(request, page_url(record)).values():
+        for unread in unsaved_input_for(request, page_url(record)).values():
             asked.form.initial.update(unread)
     if not asked.columns:
         return htmx_redirect(request, resume_url(request.user, record.proposal))
@@ -207,7 +215,7 @@ def answer_questions(request: SignedInRequest, kind: RecordKind, pk: int, sectio
             except StaleEdit as refusal:
                 differences = conflicts.conflicts(asked.form, refusal.current, asked.values, in_words_of(record))
                 raise
-            menu_counts.keep(request)
+            menu_counts.mark_no_task_completed(request)
             _keep_unread(request, asked, record)
             saved = record.proposal.records()
             warn_of_sentences(request, remaining)

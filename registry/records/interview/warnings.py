@@ -6,7 +6,7 @@ from django.contrib import messages
 
 from nerima_core.organization.http import SignedInRequest
 from registry.records.models import RecordVersion
-from registry.records.review.checks.procedures import REASONS, chosen_for
+from registry.records.review.checks.procedures import REASONS, kinds_required_by_choices
 from registry.records.sheets.kinds import kind_of
 
 
@@ -23,13 +23,13 @@ def warn_of_spare_sheets(request: SignedInRequest, before: RecordVersion, record
 
     They are not removed automatically, because somebody may have written in them.
     """
-    called = {*chosen_for(before)} & {*map(kind_of, records)}
-    for kind in called - {kind for sheet in records for kind in chosen_for(sheet)}:
+    called = {*kinds_required_by_choices(before)} & {*map(kind_of, records)}
+    for kind in called - {kind for sheet in records for kind in kinds_required_by_choices(sheet)}:
         words = "不要な場合は、「回答の確認」で「この記録票を削除」を押してください。"
         messages.warning(request, f"回答を変更しましたが、{kind.label}は残っています。{words}")
 
 
-def tell_of_added_sheets(
+def announce_added_sheets(
     request: SignedInRequest, before: Sequence[RecordVersion], records: Sequence[RecordVersion]
 ) -> None:
     for record in records:

@@ -11,7 +11,13 @@ from nerima_core.common.wareki import BLANK, PartialDate
 from nerima_core.history import side_effects
 from nerima_core.history.approvals import change_reasons
 from nerima_core.history.write_context import Actor
-from registry.records.linked_contracts.sheets import PairSheet, last_day_of, paired_among, paired_sheet, refusal_of_pair
+from registry.records.linked_contracts.sheets import (
+    PairSheet,
+    last_day_of,
+    paired_among,
+    paired_sheet,
+    paired_sheet_errors,
+)
 from registry.records.models import LinkageVersion, OutsourcingVersion, RecordVersion
 from registry.records.partners.replacements import partner_change_of
 from registry.records.proposals.services.drafting import edit_record
@@ -26,7 +32,7 @@ _REASON = "同じサービスの記録票と併せて変更するため"
 
 
 @transaction.atomic
-def change_with(draft: RecordVersion, *, actor: Actor) -> PairSheet | None:
+def add_paired_change(draft: RecordVersion, *, actor: Actor) -> PairSheet | None:
     """Add a change of the paired contract or linkage to the draft's proposal, unless it has one, and return that
     change.
 
@@ -44,7 +50,7 @@ def change_with(draft: RecordVersion, *, actor: Actor) -> PairSheet | None:
         return None
     day = max(day, other.valid_from or day)
     reason = dict(change_reasons([change])).get("変更の理由") or change.proposal.filing_reason or _REASON
-    with refusal_of_pair(other):
+    with paired_sheet_errors(other):
         other = locked_record(other, actor, _ACTION)
         require_latest(other)
         require_room(day, other)
@@ -52,13 +58,15 @@ def change_with(draft: RecordVersion, *, actor: Actor) -> PairSheet | None:
         added = add_change(
             other, change.proposal, position=position, actor=actor, action=_ACTION, reason=reason, starts_on=day
         )
-        values = _partner(base, change) | _last_day(base, change, cast(PairSheet, added), last_day_of(other))
+        values = _changed_partner_values(base, change) | _last_day_values(
+            base, change, cast(PairSheet, added), last_day_of(other)
+        )
         side_effects.report(f"{kind_of(added).label}（この案件に追加しました）")
         answer = partner_change_of(change)
         return cast(PairSheet, edit_record(added, values=values, lock=added.lock, actor=actor, partner_change=answer))
 
 
-def follow_days(before: RecordVersion, *, actor: Actor) -> None:
+def sync_paired_dates(before: RecordVersion, *, actor: Actor) -> None:
     """Update the paired record's change in the same proposal so that the dates it shared with an edited draft still
     match.
 
@@ -76,7 +84,7 @@ def follow_days(before: RecordVersion, *, actor: Actor) -> None:
     if first_day and kind_of(other).period(other)[0] == kind_of(before).period(before)[0] != first_day:
         set_start(moved, first_day)
     values = {name: getattr(moved, name) for name in kind_of(other).editable}
-    values |= _last_day(before, after, moved, last_day_of(other))
+    values |= _last_day_values(before, after, moved, last_day_of(other))
     if edit_record(other, values=values, lock=other.lock, actor=actor).lock != other.lock:
         side_effects.report(f"{kind_of(other).label}の日付")
 
@@ -92,13 +100,13 @@ def end_together(one: PairSheet, other: PairSheet) -> bool:
     return last_day == last_day_of(one)
 
 
-def _partner(before: PairSheet, after: PairSheet) -> dict[str, object]:
+def _changed_partner_values(before: PairSheet, after: PairSheet) -> dict[str, object]:
     if (before.partner_name, before.partner_address) == (after.partner_name, after.partner_address):
         return {}
     return {"partner_name": after.partner_name, "partner_address": after.partner_address}
 
 
-def _last_day(before: PairSheet, after: PairSheet, other: PairSheet, its_day: date | None) -> dict[str, object]:
+def _last_day_values(before: PairSheet, after: PairSheet, other: PairSheet, its_day: date | None) -> dict[str, object]:
     """Return the field values that move the last day of `other` along with that of its paired sheet, or {} if it stays.
 
     `before` and `after` are the paired sheet around the edit. `its_day` is the previous last day of `other`.

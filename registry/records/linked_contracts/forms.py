@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from nerima_core.web.interview import CHIPS
 from registry.records.linked_contracts.changes import end_together
-from registry.records.linked_contracts.sheets import PairSheet, paired_among, sheet_beside
+from registry.records.linked_contracts.sheets import PairSheet, nearest_paired_sheet, paired_among
 from registry.records.models import LinkageVersion, RecordVersion
 from registry.records.sheets.forms.records import RecordForm
 from registry.records.sheets.kinds import kind_of
@@ -93,7 +93,7 @@ class PairQuestion:
 
 def _running_beside(record: PairSheet) -> PairSheet | None:
     today = timezone.localdate()
-    other = sheet_beside(record, today)
+    other = nearest_paired_sheet(record, today)
     if other is None or ((other.valid_to or date.max) <= today and not end_together(record, other)):
         return None
     return other

@@ -7,9 +7,9 @@ from datetime import date
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
-from registry.records.linked_contracts.sheets import are_of_one_service, go_together
+from registry.records.linked_contracts.sheets import are_of_one_service, is_active_pair
 from registry.records.models import EndingAnswer, Linkage, LinkageVersion, OutsourcingVersion, PeriodEnd
-from registry.records.models.renewals import is_followed
+from registry.records.models.renewals import has_change_or_end
 
 
 @dataclass
@@ -30,13 +30,13 @@ def linkages_of(last_days: Mapping[OutsourcingVersion, date]) -> Linkages:
     A linkage that was imported or filed separately is not paired yet. It is offered if neither sheet has another match.
     """
     found = Linkages()
-    rows = list(_undecided(list(last_days)))
+    rows = list(_candidate_linkages(list(last_days)))
     for contract, day in last_days.items():
         for linkage in rows:
             paired_with = linkage.linkage.contract_id
             is_own = paired_with == contract.outsourcing_id
             fits = is_own or (paired_with is None and are_of_one_service(contract, linkage))
-            if not (fits and linkage.in_force(day) and go_together(contract, linkage, day)):
+            if not (fits and linkage.in_force(day) and is_active_pair(contract, linkage, day)):
                 continue
             if is_own:
                 found.offered[contract.pk] = linkage
@@ -52,14 +52,14 @@ def linkages_of(last_days: Mapping[OutsourcingVersion, date]) -> Linkages:
     return found
 
 
-def _undecided(contracts: list[OutsourcingVersion]) -> QuerySet[LinkageVersion]:
+def _candidate_linkages(contracts: list[OutsourcingVersion]) -> QuerySet[LinkageVersion]:
     """Return the linkage versions that may belong to the contracts and have no change or end filed or confirmed."""
     answers = PeriodEnd.objects.filter(linkageversion=OuterRef("pk"), until=OuterRef("valid_to"))
     of_activities = Q(activity__in={contract.activity_id for contract in contracts})
     of_activities |= Q(activity_name__in={contract.activity_name for contract in contracts})
     is_paired = Q(linkage__contract__in=[contract.outsourcing_id for contract in contracts])
     return LinkageVersion.objects.filter(
-        ~is_followed(LinkageVersion),
+        ~has_change_or_end(LinkageVersion),
         ~Exists(answers.filter(answer=EndingAnswer.ENDS)),
         is_paired | Q(of_activities, linkage__contract=None),
         valid_from__isnull=False,

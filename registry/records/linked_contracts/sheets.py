@@ -47,7 +47,7 @@ def are_of_one_service(contract: OutsourcingVersion, linkage: LinkageVersion) ->
     return has_one_activity and have_one_partner(contract, linkage)
 
 
-def go_together(one: PairSheet, other: PairSheet, day: date) -> bool:
+def is_active_pair(one: PairSheet, other: PairSheet, day: date) -> bool:
     """Return whether a paired contract and linkage still share their partner and department.
 
     An undecided (未定) partner matches any partner. The feature for the kind of `other` must also be switched on.
@@ -62,7 +62,7 @@ def last_day_of(sheet: RecordVersion) -> date | None:
     return end - timedelta(days=1) if end else None
 
 
-def other_versions(record: RecordVersion) -> QuerySet:
+def paired_versions(record: RecordVersion) -> QuerySet:
     """Return all versions of the record that is paired with this one."""
     rows: QuerySet
     if isinstance(record, OutsourcingVersion):
@@ -81,27 +81,27 @@ def paired_sheet(record: RecordVersion, day: date) -> PairSheet | None:
     """
     if not isinstance(record, PairSheet):
         return None
-    line = list(other_versions(record).filter(valid_from__isnull=False, is_superseded=False).order_by("valid_from"))
+    line = list(paired_versions(record).filter(valid_from__isnull=False, is_superseded=False).order_by("valid_from"))
     if not line:
         return None
     other: PairSheet = version_on(line, day)
-    return other if go_together(record, other, day) else None
+    return other if is_active_pair(record, other, day) else None
 
 
-def sheet_beside(record: RecordVersion, day: date) -> PairSheet | None:
+def nearest_paired_sheet(record: RecordVersion, day: date) -> PairSheet | None:
     """Return the paired record's version as of the day nearest to `day` within this version's validity, or None."""
     day = max(day, record.valid_from or day)
     return paired_sheet(record, min(day, record.last_day or day))
 
 
-def lasting_beyond(record: RecordVersion, day: date) -> PairSheet | None:
+def paired_sheet_lasting_beyond(record: RecordVersion, day: date) -> PairSheet | None:
     """Return the paired record's version as of `day` if that record continues after `day`, else None."""
-    lasting = other_versions(record).filter(Q(valid_to=None) | Q(valid_to__gt=day + timedelta(days=1)))
+    lasting = paired_versions(record).filter(Q(valid_to=None) | Q(valid_to__gt=day + timedelta(days=1)))
     return paired_sheet(record, day) if lasting.filter(valid_from__isnull=False, is_superseded=False).exists() else None
 
 
 @contextmanager
-def refusal_of_pair(other: RecordVersion) -> Iterator[None]:
+def paired_sheet_errors(other: RecordVersion) -> Iterator[None]:
     """Re-raise a DomainError from the block with a message that names the paired sheet and says how to go on without
     it.
     """
@@ -114,7 +114,7 @@ def refusal_of_pair(other: RecordVersion) -> Iterator[None]:
 
 def tabs_of(record: RecordVersion, day: date) -> list[tuple[str, RecordVersion]]:
     """Return (label, sheet) for the record and its pair, the contract first, or [] if it has no pair."""
-    other = sheet_beside(record, day)
+    other = nearest_paired_sheet(record, day)
     if other is None:
         return []
     sheets = [record, other] if isinstance(other, LinkageVersion) else [other, record]
@@ -136,5 +136,5 @@ def is_paired(kind: RecordKind) -> Exists | Value:
 def paired_among(record: RecordVersion, records: Iterable[RecordVersion]) -> PairSheet | None:
     """Return the sheet in `records` that is paired with `record` in the same proposal, or None."""
     others = [other for other in records if isinstance(other, PairSheet) and type(other) is not type(record)]
-    paired = set(other_versions(record).filter(proposal=record.proposal_id)) if others else set()
+    paired = set(paired_versions(record).filter(proposal=record.proposal_id)) if others else set()
     return next((other for other in others if other in paired), None)

@@ -127,7 +127,7 @@ class RenewalLine(TrackedModel):
         return self.choice == RenewalChoice.END or self.linkage.last_day == self.last_day
 
 
-def holding_lines() -> QuerySet[RenewalLine]:
+def lines_with_batch_drafts() -> QuerySet[RenewalLine]:
     """Return the lines of open batches whose draft proposal goes to the department head with the batch.
 
     A draft that was transferred to another department is excluded, and proceeds separately.
@@ -138,10 +138,10 @@ def holding_lines() -> QuerySet[RenewalLine]:
 
 def is_held() -> Q:
     """Return a filter for versions whose draft proposal is part of an open renewal batch."""
-    return Q(proposal__in=holding_lines().values("proposal"))
+    return Q(proposal__in=lines_with_batch_drafts().values("proposal"))
 
 
-def is_followed(model: type[OutsourcingVersion | LinkageVersion]) -> Exists:
+def has_change_or_end(model: type[OutsourcingVersion | LinkageVersion]) -> Exists:
     """Return a filter for versions that have a change or an end filed outside an open renewal batch.
 
     Cancelled, withdrawn and rejected ones do not count.

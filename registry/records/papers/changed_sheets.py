@@ -1,6 +1,6 @@
 """Reads why a record was changed or ended, for use in a paper (資料)."""
 
-from nerima_core.history.actions import typed_reason
+from nerima_core.history.actions import entered_reason
 from registry.records.models import RecordVersion
 
 
@@ -15,4 +15,4 @@ def reason_of(record: RecordVersion) -> str:
     filed = record.history.order_by("history_id").first()
     if filed is None:
         return ""
-    return typed_reason(filed.action, filed.action_label, filed.history_change_reason)
+    return entered_reason(filed.action, filed.action_label, filed.history_change_reason)

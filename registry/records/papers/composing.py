@@ -6,7 +6,7 @@ from typing import Any
 
 from nerima_core.common.regime import Body
 from nerima_core.printing.prose.paste_cleanup import clean
-from nerima_core.printing.prose.typesetting import TypesetBlock, is_changed, pieces
+from nerima_core.printing.prose.typesetting import TypesetBlock, is_changed, typeset_blocks
 
 Values = Mapping[str, Any]
 _WIDE = str.maketrans("0123456789", "０１２３４５６７８９")
@@ -101,7 +101,7 @@ def _sections(values: Values, wording: Mapping[str, Any], old: Mapping[str, str]
         if section.get("optional") and not text:
             continue
         heading = number_of(len(found) + 1, wording["numbering"]) + heading_of(section, choices)
-        body = pieces(text, None if old is None else clean(old.get(key) or ""))
+        body = typeset_blocks(text, None if old is None else clean(old.get(key) or ""))
         changed = any(map(is_changed, body))
         body = [replace(one, src=figures.get(one.figure, "")) if one.figure else one for one in body]
         found.append(ComposedSection(key, heading.split("\n"), body, section.get("place", ""), changed))

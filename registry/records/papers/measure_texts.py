@@ -42,7 +42,7 @@ def _sides_of_sentences(records: Sequence[RecordVersion]) -> dict[str, str]:
             sides |= dict.fromkeys(question.sentences(list(question.choices)), Side.WARD)
             sides |= dict.fromkeys(question.sentences(question.by_partner), Side.PARTNER)
             answer = question.answer(record)
-            own_lines = [question.own_words(answer), question.own_line(answer)]
+            own_lines = [question.own_words(answer), question.other_line(answer)]
             if not question.by_partner:
                 sides |= dict.fromkeys(own_lines, Side.WARD)
             elif set(question.by_partner) == set(question.choices):

@@ -13,8 +13,8 @@ from nerima_core.printing import output, pdf, pdf_concatenation, sheets
 from nerima_core.printing.pdf import PICTURE
 from nerima_core.printing.pdf_concatenation import PdfPart
 from nerima_core.printing.prose.paste_cleanup import clean
-from nerima_core.printing.prose.typesetting import pieces
-from nerima_core.printing.render_pool import Order
+from nerima_core.printing.prose.typesetting import typeset_blocks
+from nerima_core.printing.render_pool import RenderJob
 from registry.records.models import Attachment, Paper, PaperAttachment, RecordVersion
 from registry.records.papers.figures import for_print
 from registry.records.papers.sheets import CHECKLIST, PAPER
@@ -25,7 +25,7 @@ from registry.records.states import Status
 
 DISCARDED = "保存年限が経過したため、廃棄しました。"
 
-Render = Callable[..., bytes | Order]
+Render = Callable[..., bytes | RenderJob]
 
 
 @dataclass(frozen=True)
@@ -180,7 +180,7 @@ def _attachment(attachment: Attachment, prefix: str) -> Iterator[_Own | PdfPart]
 
 
 def _own_sheet(name: str, prefix: str, *, text: str = "", src: str = "", pictures: Any = None) -> _Own:
-    context = {"name": name, "src": src, "pieces": pieces(clean(text)) if text else []}
+    context = {"name": name, "src": src, "pieces": typeset_blocks(clean(text)) if text else []}
     return _Own(name, render_to_string("records/_sheet_attachment.html", context), pictures or {}, prefix)
 
 

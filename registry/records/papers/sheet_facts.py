@@ -40,35 +40,38 @@ def text_from_sheets(key: str, starter: str, layout_code: str, records: Sequence
     sheets = [one for one in records if kind_of(one).code in kinds]
     headings = [line for line in starter.splitlines() if line.strip() not in ("", "(1)")]
     fields = _PROVISION_FIELDS if all(kind_of(one) is PROVISION for one in sheets) else _FIELDS
-    parts = [_said(sheets, fields.get(key, ()))]
+    parts = [_first_filled_values(sheets, fields.get(key, ()))]
     if key == "items" and "linkage" in layout_code:
-        parts = [_said(sheets, ["provided_items"]), _said(sheets, ["received_items"])]
+        parts = [_first_filled_values(sheets, ["provided_items"]), _first_filled_values(sheets, ["received_items"])]
         headings = headings or ["【送信する項目】", "【受信する項目】"]
     elif key == "items" and "criterion" in layout_code:
         used = (_items_used(one) for one in sheets if isinstance(one, WithGrounds))
         parts = ["\n".join(dict.fromkeys(filter(None, used)))]
     elif key == "partner":
-        partners = (f"{_said([sheet], ['partner_name'])}\n{_said([sheet], ['partner_address'])}" for sheet in sheets)
+        partners = (
+            f"{_first_filled_values([sheet], ['partner_name'])}\n{_first_filled_values([sheet], ['partner_address'])}"
+            for sheet in sheets
+        )
         parts = ["\n".join(dict.fromkeys(partner.strip() for partner in partners))]
     elif key in _SHEET_FIELDS and layout_code.endswith("-sheet"):
-        parts = [_said(sheets, _SHEET_FIELDS[key])]
+        parts = [_first_filled_values(sheets, _SHEET_FIELDS[key])]
     elif key in ("start", "period", "applied_on"):
-        days = (_days(sheet, key) for sheet in sheets)
+        days = (_dates_text(sheet, key) for sheet in sheets)
         parts = ["\n".join(dict.fromkeys(filter(None, days)))]
     if not any(parts) or len(headings) not in (0, len(parts)):
         return ""
     return "\n".join(f"{heading}\n{part}" for heading, part in zip(headings, parts, strict=False)) or parts[0]
 
 
-def _days(sheet: RecordVersion, key: str) -> str:
+def _dates_text(sheet: RecordVersion, key: str) -> str:
     """Return the sheet's start date or period as text for the section `key`, or its end date if it is an end (終了).
 
     An end is a copy of the sheet that it ends, whose dates alone would read as a plan.
     """
     if sheet.ends_on:
         return f"{format_date(sheet.ends_on)}で終了"
-    first = _said([sheet], _FIELDS[key])
-    last = _said([sheet], ["linked_until", "period_to"])
+    first = _first_filled_values([sheet], _FIELDS[key])
+    last = _first_filled_values([sheet], ["linked_until", "period_to"])
     if key == "period" and first and last:
         return f"{first.removesuffix('から')}から{last.removesuffix('まで')}まで"
     return first
@@ -82,6 +85,6 @@ def _items_used(sheet: WithGrounds) -> str:
     return getattr(sheet, "items", "") or "、".join(filter(None, [*kinds, sheet.kinds_other]))
 
 
-def _said(sheets: Sequence[RecordVersion], fields: Sequence[str]) -> str:
+def _first_filled_values(sheets: Sequence[RecordVersion], fields: Sequence[str]) -> str:
     values = (next(filter(None, (getattr(sheet, name, "") for name in fields)), "") for sheet in sheets)
     return "\n".join(dict.fromkeys(value if isinstance(value, str) else written(value) for value in values if value))

@@ -7,7 +7,7 @@ from typing import Any
 from django.utils import timezone
 
 from nerima_core.printing.models import SheetLayout
-from nerima_core.printing.prose.typesetting import pieces
+from nerima_core.printing.prose.typesetting import typeset_blocks
 from nerima_core.printing.sheets import Sheet, layout_for
 from registry.records.models import Checklist, Paper
 from registry.records.papers.checklists import former_items
@@ -77,7 +77,7 @@ def checklist_context(
             "number": number,
             "item": item["text"],
             **{
-                name: pieces(words, None if baseline is None else said_before[item["key"]][name])
+                name: typeset_blocks(words, None if baseline is None else said_before[item["key"]][name])
                 for name, words in said[item["key"]].items()
             },
         }

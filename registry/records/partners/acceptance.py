@@ -8,8 +8,8 @@ from django.utils import timezone
 
 from nerima_core.web.forms import StepForm
 from registry.records.models import Partner, RecordVersion
-from registry.records.partners.links import keeps_link, new_partner, suggested_partner, with_partners
-from registry.records.partners.names import PartnerBook, partner_key
+from registry.records.partners.links import keeps_partner_link, new_partner, suggested_partner, with_partners
+from registry.records.partners.names import PartnerIndex, partner_key
 from registry.records.partners.periods import Sheet
 from registry.records.partners.replacements import changes_partner
 from registry.records.partners.update_questions import update_fields
@@ -32,7 +32,7 @@ class PartnerChoices:
         self.open = [sheet for sheet in sheets if sheet.partner_is_open]
         by_name = defaultdict(list)
         for sheet in sheets:
-            if not (sheet.partner_is_open or keeps_link(sheet)):
+            if not (sheet.partner_is_open or keeps_partner_link(sheet)):
                 by_name[partner_key(sheet.partner_name)].append(sheet)
         self.sheets = {f"partner_{number}": named for number, named in enumerate(by_name.values(), start=1)}
         for name, named in self.sheets.items():
@@ -93,7 +93,7 @@ def _partner_field(sheet: Sheet, sent: str) -> forms.ChoiceField:
     """
     suggested = suggested_partner(sheet)
     choices: list[tuple[object, object]] = [(_NONE, "登録しない（総称、個人、複数の団体）")]
-    book = PartnerBook()
+    book = PartnerIndex()
     if (registered := book.find(sheet.partner_name)) is None:
         choices.insert(0, (_NEW, "新しい相手方として登録する"))
     elif sent == _NEW:  # `link_partner` reuses the partner that was registered after the page was opened.

@@ -8,7 +8,7 @@ from django.db.models import Q
 
 from registry.records.models import Partner
 from registry.records.partners.periods import PARTNER_KINDS, Sheet
-from registry.records.register.current_names import naming_partners
+from registry.records.register.current_names import records_with_partners
 from registry.records.register.responsible_departments import with_holders
 from registry.records.states import UNDECIDED
 
@@ -30,7 +30,7 @@ def affected_sheets(partner: Partner, day: date, without: Collection[Sheet] = ()
     sheets = []
     for kind in PARTNER_KINDS:
         seen = {sheet.serializable_value(kind.identity) for sheet in without if isinstance(sheet, kind.model)}
-        rows = naming_partners(kind, [partner]).filter(is_current | is_pending, ends_on=None)
+        rows = records_with_partners(kind, [partner]).filter(is_current | is_pending, ends_on=None)
         for sheet in with_holders(rows, day).order_by("pk"):
             if (record := sheet.serializable_value(kind.identity)) not in seen:
                 seen.add(record)

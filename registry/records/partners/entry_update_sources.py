@@ -27,7 +27,7 @@ from registry.records.partners.names import is_same_name
 from registry.records.partners.periods import Sheet, first_day_of, sheets_of
 from registry.records.register.services.amending import copy_for_change
 from registry.records.register.services.revisions import set_start
-from registry.records.register.services.timelines import Sheets
+from registry.records.register.services.timelines import RecordTimeline
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION, RecordKind, kind_of
 from registry.records.states import Route, Status
 
@@ -42,7 +42,7 @@ def _read_events() -> Events:
     return dict(events)
 
 
-class SheetSource(CopiedFactSource):
+class PartnerDetailsSource(CopiedFactSource):
     """Base entry update source for the partner name and address printed on one kind of record.
 
     An update adds a change version (変更) from the effective date, without approval. A version that begins on or after
@@ -98,7 +98,7 @@ class SheetSource(CopiedFactSource):
         followers = list(version.replaced_by.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED]))
         followers = [other for other in followers if (other.ends_on or first_day_of(other)) >= log.on]
         if version.valid_from < log.on:
-            change = _split(version, values, log)
+            change = _split_version(version, values, log)
             for follower in followers:
                 log.change(follower, replaces_id=change.pk)
         else:
@@ -112,7 +112,7 @@ def _is_same_address(address: str, other: str) -> bool:
     return name_key(address) == name_key(other)
 
 
-def _split(version: Sheet, values: Mapping[str, object], log: UpdateLog) -> Sheet:
+def _split_version(version: Sheet, values: Mapping[str, object], log: UpdateLog) -> Sheet:
     """End `version` on `log.on`, and create and return a change version (変更) that continues it with `values`."""
     change = cast(Sheet, copy_for_change(version, _proposal_for(version, log), position=1))
     set_start(change, log.on)
@@ -147,18 +147,18 @@ def _proposal_for(version: Sheet, log: UpdateLog) -> Proposal:
 
 
 @register
-class OutsourcingPartners(SheetSource):
+class OutsourcingPartners(PartnerDetailsSource):
     kind = OUTSOURCING
-    register = Sheets(OUTSOURCING)
+    register = RecordTimeline(OUTSOURCING)
 
 
 @register
-class LinkagePartners(SheetSource):
+class LinkagePartners(PartnerDetailsSource):
     kind = LINKAGE
-    register = Sheets(LINKAGE)
+    register = RecordTimeline(LINKAGE)
 
 
 @register
-class ProvisionPartners(SheetSource):
+class ProvisionPartners(PartnerDetailsSource):
     kind = PROVISION
-    register = Sheets(PROVISION)
+    register = RecordTimeline(PROVISION)

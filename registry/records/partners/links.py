@@ -7,9 +7,9 @@ from nerima_core.history.write_context import WriteContext
 from registry.records.models import Partner, RecordVersion
 from registry.records.models.parts import WithPartner
 from registry.records.partners.locks import lock_partner_names
-from registry.records.partners.names import is_same_name, names_one_body, partner_named
+from registry.records.partners.names import is_same_name, is_single_organization, partner_named
 from registry.records.partners.periods import PARTNER_KINDS, Sheet, sheets_of
-from registry.records.partners.replacements import PartnerChange, changes_partner, is_known_name, new_turn
+from registry.records.partners.replacements import PartnerChange, changes_partner, is_known_name, next_partner_turn
 
 
 def with_partners(records: list[RecordVersion]) -> list[Sheet]:
@@ -19,7 +19,7 @@ def with_partners(records: list[RecordVersion]) -> list[Sheet]:
     return [cast(Sheet, record) for record in records if isinstance(record, WithPartner) and not record.is_end]
 
 
-def keeps_link(sheet: Sheet) -> bool:
+def keeps_partner_link(sheet: Sheet) -> bool:
     """Return whether the record replaces an accepted version with the same partner name, and so keeps its link."""
     return sheet.replaces is not None and is_same_name(cast(Sheet, sheet.replaces).partner_name, sheet.partner_name)
 
@@ -38,13 +38,13 @@ def suggested_partner(sheet: Sheet) -> Partner | None:
     if sheet.partner_is_open:
         return None
     former = cast(Sheet | None, sheet.replaces)
-    if former and keeps_link(sheet):
+    if former and keeps_partner_link(sheet):
         return former.partner
     if named := partner_named(sheet.partner_name):
         return named
     if former and former.partner and not changes_partner(sheet):
         return former.partner
-    return new_partner(sheet) if names_one_body(sheet.partner_name) else None
+    return new_partner(sheet) if is_single_organization(sheet.partner_name) else None
 
 
 def link_partner(sheet: Sheet, partner: Partner | None, write: WriteContext) -> None:
@@ -56,7 +56,7 @@ def link_partner(sheet: Sheet, partner: Partner | None, write: WriteContext) -> 
     sheet.partner = partner
 
 
-def follow_correction(record: RecordVersion, before: RecordVersion, answer: str, write: WriteContext) -> None:
+def relink_corrected_partner(record: RecordVersion, before: RecordVersion, answer: str, write: WriteContext) -> None:
     """Update the record's partner link, and if needed the Partner itself, after a correction (正誤).
 
     `answer` says whether the name was only misspelt or the record had named the wrong partner. The caller saves the
@@ -71,16 +71,16 @@ def follow_correction(record: RecordVersion, before: RecordVersion, answer: str,
         is_known = stored.partner_is_open or is_known_name(stored, sheet.partner_name)
         is_same = answer == PartnerChange.SAME or (not answer and is_known)
         partner = partner_named(sheet.partner_name) or (stored.partner if is_same else None)
-        if partner is None and names_one_body(sheet.partner_name):
+        if partner is None and is_single_organization(sheet.partner_name):
             partner = new_partner(sheet)
         link_partner(sheet, None if sheet.partner_is_open else partner, write)
         if not is_same:
-            sheet.partner_turn = new_turn(sheet)
+            sheet.partner_turn = next_partner_turn(sheet)
     if sheet.partner and sheet.partner_id == stored.partner_id:
-        _correct_row(sheet.partner, sheet, stored, write)
+        _correct_partner(sheet.partner, sheet, stored, write)
 
 
-def _correct_row(partner: Partner, sheet: Sheet, stored: Sheet, write: WriteContext) -> None:
+def _correct_partner(partner: Partner, sheet: Sheet, stored: Sheet, write: WriteContext) -> None:
     """Copy a corrected name or address to the Partner, if only this record uses it and it has no dated changes.
 
     Such a Partner got the mistake from this record.

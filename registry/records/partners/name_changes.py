@@ -71,7 +71,7 @@ def new_details(sheet: Sheet, partner: Partner) -> NewDetails | None:
     return details if any(details) else None
 
 
-def record_event(change: RecordVersion, write: WriteContext) -> None:
+def record_partner_change(change: RecordVersion, write: WriteContext) -> None:
     """Write the new name or address on a change version (変更) to the partner register, if the office chose that.
 
     Call it when the change takes effect. If the office was not asked, as in a renewal that only a department head
@@ -100,7 +100,7 @@ def record_event(change: RecordVersion, write: WriteContext) -> None:
     _store(partner, write)
 
 
-def follow_event(change: RecordVersion, write: WriteContext) -> None:
+def sync_partner_change(change: RecordVersion, write: WriteContext) -> None:
     """Redate the partner's name or address change to the start of the version that caused it.
 
     Undo the name or address change if that version no longer has a start date.
@@ -116,11 +116,11 @@ def follow_event(change: RecordVersion, write: WriteContext) -> None:
         names = partner.former_names
         partner.former_names = [row | {"until": day} if row["name"] == event["old_name"] else row for row in names]
     else:
-        _take_back(partner, event)
+        _undo_detail_change(partner, event)
     _store(partner, write)
 
 
-def _take_back(partner: Partner, event: dict[str, str]) -> None:
+def _undo_detail_change(partner: Partner, event: dict[str, str]) -> None:
     partner.detail_changes.remove(event)
     if event["new_name"] == partner.name:
         partner.name = event["old_name"]

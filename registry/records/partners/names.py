@@ -56,7 +56,7 @@ def partner_named(name: str) -> Partner | None:
     """Return the Partner whose current or former name matches `name` in any spelling, or None."""
     if not name.strip():
         return None
-    book = PartnerBook()
+    book = PartnerIndex()
     # Prefer an exact match, because earlier releases allowed two partners that differ only in spelling.
     return next((partner for partner in book.by_pk.values() if partner.name == name.strip()), book.find(name))
 
@@ -74,7 +74,7 @@ def is_similar_name(name: str, other: str) -> bool:
     return SequenceMatcher(None, bare_name(name), bare_name(other)).ratio() >= _SIMILARITY
 
 
-def names_several(name: str) -> bool:
+def lists_several_companies(name: str) -> bool:
     """Return whether the name lists several companies.
 
     Companies in brackets, such as the members of a joint venture (共同企業体), do not count.
@@ -83,15 +83,15 @@ def names_several(name: str) -> bool:
     return sum(bool(_LEGAL_FORM.search(part)) for part in _AND.split(outside)) > 1
 
 
-def names_one_body(name: str) -> bool:
+def is_single_organization(name: str) -> bool:
     """Return whether the name looks like a single organization rather than a list, a category or a person.
 
     This is only a guess, which the office can overrule.
     """
-    return not (names_several(name) or _NO_BODY.search(_BRACKETED.sub("", normalize("NFKC", name)).strip()))
+    return not (lists_several_companies(name) or _NO_BODY.search(_BRACKETED.sub("", normalize("NFKC", name)).strip()))
 
 
-class PartnerBook:
+class PartnerIndex:
     """An in-memory index of partners by current and former name, loaded in one query. It can take unsaved ones too."""
 
     def __init__(self, *, locking: bool = False, among: Q | None = None) -> None:

@@ -10,7 +10,7 @@ from registry.activities.consistency import queries
 from registry.records.consistency_rules import MissingCertificates
 from registry.records.models import Partner
 from registry.records.partners.periods import PARTNER_KINDS, CompanyPeriod, Sheet
-from registry.records.register.current_names import naming_partners, with_predecessors
+from registry.records.register.current_names import records_with_partners, with_predecessors
 from registry.records.register.responsible_departments import with_holders
 from registry.records.sheets.kinds import OUTSOURCING, RecordKind
 
@@ -33,17 +33,17 @@ class PartnerPeriodRow:
         return day
 
 
-def story_of(partner: Partner, user: User, day: date) -> list[PartnerPeriodRow]:
+def partner_history_rows(partner: Partner, user: User, day: date) -> list[PartnerPeriodRow]:
     """Return the periods of the partner and its predecessors on the records that `user` may view, newest first."""
     partners = with_predecessors([partner])
     lines = []
     for kind in PARTNER_KINDS:
-        accepted = naming_partners(kind, partners).filter(valid_from__isnull=False, is_superseded=False)
+        accepted = records_with_partners(kind, partners).filter(valid_from__isnull=False, is_superseded=False)
         rows = with_holders(rules.permitted(accepted, user, kind.view_page), day)
         for period in _periods(list(rows.order_by(f"{kind.identity}_id", "valid_from")), kind):
             is_over = (period.latest.valid_to or date.max) <= day
             lines.append(PartnerPeriodRow(kind, period, period.version_on(day), is_over))
-    _mark_owing([line for line in lines if line.kind is OUTSOURCING and line.is_over], user, day)
+    _mark_missing_certificates([line for line in lines if line.kind is OUTSOURCING and line.is_over], user, day)
     return sorted(lines, key=lambda line: line.period.first_day, reverse=True)
 
 
@@ -60,7 +60,7 @@ def _periods(versions: list[Sheet], kind: RecordKind) -> list[CompanyPeriod]:
     return periods
 
 
-def _mark_owing(lines: list[PartnerPeriodRow], user: User, day: date) -> None:
+def _mark_missing_certificates(lines: list[PartnerPeriodRow], user: User, day: date) -> None:
     rule = MissingCertificates(OUTSOURCING)
     found = queries.find([(rule, rule.rows(day).filter(pk__in=[line.period.latest.pk for line in lines]))], day, user)
     owing = {misfit.row.pk for misfit in found if misfit.dismissal is None}

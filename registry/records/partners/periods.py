@@ -88,11 +88,11 @@ def handover_of(sheet: Sheet) -> Sheet | None:
     return None
 
 
-def last_of_company(record: OutsourcingVersion) -> OutsourcingVersion:
+def last_version_with_company(record: OutsourcingVersion) -> OutsourcingVersion:
     """Return the contract's last version with the same company as `record`."""
     if record.valid_to is None:
         return record
-    if period := period_with(periods_of(record.outsourcing_id), record.pk):
+    if period := period_containing(periods_of(record.outsourcing_id), record.pk):
         return period.latest
     versions = OutsourcingVersion.objects.filter(outsourcing=record.outsourcing_id, is_superseded=False)
     return versions.exclude(valid_from=None).order_by("valid_from").last() or record
@@ -129,14 +129,14 @@ def company_periods(contracts: Iterable[int | None] | None = None) -> dict[int, 
     by_record = defaultdict(list)
     for version in rows.order_by("valid_from", "pk"):
         by_record[version.outsourcing_id].append(version)
-    return {key: periods_in(versions) for key, versions in by_record.items()}
+    return {key: group_into_periods(versions) for key, versions in by_record.items()}
 
 
 def periods_of(contract: int | None) -> list[CompanyPeriod]:
     return company_periods([contract]).get(contract or 0, [])
 
 
-def period_with(periods: Sequence[CompanyPeriod], version: int | None) -> CompanyPeriod | None:
+def period_containing(periods: Sequence[CompanyPeriod], version: int | None) -> CompanyPeriod | None:
     """Return the company period that contains the version with this pk.
 
     Return None if the version's company never took the contract over, or if `periods` is empty.
@@ -152,10 +152,10 @@ def period_on(periods: Sequence[CompanyPeriod], day: date) -> CompanyPeriod | No
 
 def period_of_fact(periods: Sequence[CompanyPeriod], version: int | None, day: date) -> CompanyPeriod | None:
     """Return the company period of an entry: the period of its contract `version` if given, else that of `day`."""
-    return period_with(periods, version) if version else period_on(periods, day)
+    return period_containing(periods, version) if version else period_on(periods, day)
 
 
-def periods_in(versions: Sequence[Sheet]) -> list[CompanyPeriod]:
+def group_into_periods(versions: Sequence[Sheet]) -> list[CompanyPeriod]:
     """Group all versions of one record, ordered by first day, into one period per successive company.
 
     A company that wins its contract again keeps its period.

@@ -43,21 +43,21 @@ class PartnerChangeField(forms.ChoiceField):
         super().validate(value)
 
 
-def ask_in_sheet(form: ProjectModelForm, sheet: Sheet) -> bool:
+def add_partner_question(form: ProjectModelForm, sheet: Sheet) -> bool:
     """Add the "same or another partner" question to a record's form where it matters, and return whether it was added.
 
     If `sheet` is an accepted version, the form is one that starts a change (変更) from it.
     """
     if not (sheet.valid_from or sheet.is_change):
         if has_partner_values(sheet):
-            _ask_again(form, sheet, PartnerChange.RESPELT, _NOT_INHERITED)
+            _add_same_partner_question(form, sheet, PartnerChange.RESPELT, _NOT_INHERITED)
         return FIELD in form.fields
     former = sheet if sheet.valid_from else cast(Sheet, sheet.replaces)
     if former.partner_is_open:
         return False
     if _may_name_third_partner(form, sheet, former):
         kept = f"どちらの場合も、「{former.partner_name}」とは別の相手方のままです。"
-        _ask_again(form, sheet, PartnerChange.RESPELT, kept + _NOT_INHERITED)
+        _add_same_partner_question(form, sheet, PartnerChange.RESPELT, kept + _NOT_INHERITED)
         return True
     field = PartnerChangeField(
         label="変更の内容",
@@ -66,7 +66,7 @@ def ask_in_sheet(form: ProjectModelForm, sheet: Sheet) -> bool:
         required=False,
         help_text=_help_text(form, sheet, former),
     )
-    field.has_former_name = is_same_name(_typed_name(form), former.partner_name)
+    field.has_former_name = is_same_name(_submitted_name(form), former.partner_name)
     field.is_needed = not field.has_former_name and _has_new_name(form, sheet)
     form.fields[FIELD] = field
     form.optional_notes = form.optional_notes | {FIELD: "名称を変更する場合は必須"}
@@ -104,7 +104,7 @@ def _may_name_third_partner(form: forms.BaseForm, sheet: Sheet, former: Sheet) -
     answer = form.data.get(FIELD)
     if _earlier_answer(sheet, former) != _STILL_ANOTHER or answer in (PartnerChange.SAME, _ADDED):
         return False
-    if is_same_name(_typed_name(form), former.partner_name) or not _has_new_name(form, sheet):
+    if is_same_name(_submitted_name(form), former.partner_name) or not _has_new_name(form, sheet):
         return False
     return answer != _STILL_ANOTHER or has_partner_values(sheet)
 
@@ -117,18 +117,18 @@ def _help_text(form: forms.BaseForm, sheet: Sheet, former: Sheet) -> str:
     return format_html('<a class="btn btn-n" href="{}">追加する相手方の記録票を作成</a> {}', url, advice)
 
 
-def ask_in_correction(form: forms.BaseForm, sheet: Sheet) -> None:
+def add_correction_partner_question(form: forms.BaseForm, sheet: Sheet) -> None:
     advice = "途中から別の相手方に替わった場合は、正誤ではなく、変更の案件を作成してください。"
     advice += "同じ相手方で、他に記録票がない場合は、相手方の台帳の名称も訂正します。"
-    _ask_again(form, sheet, PartnerChange.SAME, advice)
+    _add_same_partner_question(form, sheet, PartnerChange.SAME, advice)
 
 
-def _ask_again(form: forms.BaseForm, sheet: Sheet, same: PartnerChange, help_text: str) -> None:
+def _add_same_partner_question(form: forms.BaseForm, sheet: Sheet, same: PartnerChange, help_text: str) -> None:
     """Add a required "is this the same partner?" field after the name, if the form was submitted with a new name."""
     if not _has_new_name(form, sheet):
         return
     field = PartnerChangeField(
-        label=f"「{_typed_name(form)}」は、「{sheet.partner_name}」と同じ相手方ですか",
+        label=f"「{_submitted_name(form)}」は、「{sheet.partner_name}」と同じ相手方ですか",
         choices=[(PartnerChange.ANOTHER.value, "別の相手方"), (same.value, "同じ相手方（誤記の訂正など）")],
         help_text=help_text,
     )
@@ -138,12 +138,12 @@ def _ask_again(form: forms.BaseForm, sheet: Sheet, same: PartnerChange, help_tex
     form.order_fields([*names[: names.index("partner_name") + 1], FIELD])
 
 
-def _typed_name(form: forms.BaseForm) -> str:
+def _submitted_name(form: forms.BaseForm) -> str:
     return str(form.data.get("partner_name", "")).strip()
 
 
 def _has_new_name(form: forms.BaseForm, sheet: Sheet) -> bool:
-    name = _typed_name(form)
+    name = _submitted_name(form)
     if not (name and sheet.partner_name) or sheet.partner_is_open:
         return False
     return not (OutsourcingVersion(partner_name=name).partner_is_open or is_known_name(sheet, name))

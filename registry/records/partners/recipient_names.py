@@ -14,7 +14,7 @@ from nerima_core.common.row_fields import date_in
 from registry.activities.entry_updates.sources import Cause, Outdated, ValueChange, register
 from registry.file_register.entry_update_sources import FileSource
 from registry.records.models import Partner
-from registry.records.partners.names import PartnerBook, partner_key
+from registry.records.partners.names import PartnerIndex, partner_key
 
 _SEPARATOR = re.compile(r"([、，,；;／/\r\n]+)")
 # A name may follow a number or a bullet, and may be followed by a remark in brackets.
@@ -36,10 +36,12 @@ class RecipientNames(FileSource):
         self.earlier = {partner_key(name): pk for name, pk in dropped}
         successors = Partner.objects.filter(successor__isnull=False).values("successor")
         changed = ~Q(former_names=[]) | Q(successor__isnull=False) | Q(pk__in=successors)
-        self.book = PartnerBook(among=changed | Q(pk__in=self.earlier.values()))
+        self.book = PartnerIndex(among=changed | Q(pk__in=self.earlier.values()))
         partners = self.book.by_pk.values()
         self.has_changed = bool(partners)
-        self.days = [day for one in partners for day in (one.succeeded_on, *(end for _, end in _names(one))) if day]
+        self.days = [
+            day for one in partners for day in (one.succeeded_on, *(end for _, end in _former_names(one))) if day
+        ]
 
     def outdated(self, held: Row, day: date) -> Iterator[Outdated]:
         parts = _SEPARATOR.split(held.recipients)
@@ -64,7 +66,7 @@ class RecipientNames(FileSource):
         heir, since = partner, None
         while heir.successor_id and heir.succeeded_on and heir.succeeded_on <= day:
             heir, since = self.book.by_pk[heir.successor_id], heir.succeeded_on
-        borne = [*(name for name, end in _names(heir) if end and end > day), heir.name]
+        borne = [*(name for name, end in _former_names(heir) if end and end > day), heir.name]
         if partner_key(written) in map(partner_key, borne):
             return None
         if since:
@@ -72,13 +74,13 @@ class RecipientNames(FileSource):
         return Cause("partner", _last_change(partner, day), f"相手方「{partner}」の名称の変更", partner.pk), borne[0]
 
 
-def _names(partner: Partner) -> list[tuple[str, date | None]]:
+def _former_names(partner: Partner) -> list[tuple[str, date | None]]:
     """Return the partner's former names, each with the date on which it was changed."""
     return [(row["name"], date_in(row, "until").start) for row in partner.former_names]
 
 
 def _last_change(partner: Partner, day: date) -> date | None:
-    return max((end for _, end in _names(partner) if end and end <= day), default=None)
+    return max((end for _, end in _former_names(partner) if end and end <= day), default=None)
 
 
 def _replaced(parts: list[str], renamed: dict[str, str]) -> str:

@@ -17,7 +17,7 @@ from registry.records.interview import stored_answers
 from registry.records.interview.question_definitions import questions_of
 from registry.records.models import OutsourcingVersion, RecordVersion
 from registry.records.models.parts import WithPartner
-from registry.records.partners.names import PartnerBook, is_same_name, partner_named
+from registry.records.partners.names import PartnerIndex, is_same_name, partner_named
 from registry.records.partners.periods import Sheet, is_same_partner
 from registry.records.sheets.fields import Owner
 from registry.records.sheets.kinds import OUTSOURCING, RecordKind, kind_of
@@ -62,7 +62,7 @@ def is_known_name(sheet: Sheet, name: str) -> bool:
     """Return whether `name` refers to the record's partner: another spelling, a former name, or a merged company."""
     if is_same_name(sheet.partner_name, name):
         return True
-    book = PartnerBook()
+    book = PartnerIndex()
     own = book.by_pk.get(sheet.partner_id or 0) or book.find(sheet.partner_name)
     named = book.find(name)
     return own is not None and named is not None and book.last_successor(own) == book.last_successor(named)
@@ -84,7 +84,7 @@ def has_partner_values(sheet: Sheet) -> bool:
     return not all(is_empty(getattr(sheet, name)) for name in partner_fields(kind_of(sheet), _TERM))
 
 
-def follow_partner(record: RecordVersion, before: RecordVersion, answer: str = "") -> None:
+def apply_partner_change(record: RecordVersion, before: RecordVersion, answer: str = "") -> None:
     """Decide whether an edited draft has a new partner, and clear or restore the partner-specific values to match.
 
     `before` is the draft as last saved. Values entered after this edit belong to the new partner.
@@ -105,13 +105,13 @@ def follow_partner(record: RecordVersion, before: RecordVersion, answer: str = "
             _drop_values(draft, saved, partner_fields(kind, _TERM))
         return
     if is_renamed or answer:
-        draft.partner_turn = _turn(draft, saved, answer)
+        draft.partner_turn = _partner_turn_after_edit(draft, saved, answer)
     if is_renamed and changes_partner(saved) and answer != PartnerChange.RESPELT:
         _drop_values(draft, saved, partner_fields(kind, _TERM))
-    _follow_former(draft, saved)
+    _drop_or_restore_values(draft, saved)
 
 
-def _follow_former(draft: Sheet, saved: Sheet) -> None:
+def _drop_or_restore_values(draft: Sheet, saved: Sheet) -> None:
     kind = kind_of(draft)
     former = cast(Sheet, draft.replaces)
     was_another = changes_partner(saved)
@@ -126,7 +126,7 @@ def _follow_former(draft: Sheet, saved: Sheet) -> None:
         _restore_values(draft, former)
 
 
-def _turn(draft: Sheet, saved: Sheet, answer: str) -> int | None:
+def _partner_turn_after_edit(draft: Sheet, saved: Sheet, answer: str) -> int | None:
     """Return the edited draft's `partner_turn`: the previous number for the same partner, another for a replacement.
 
     Naming an undecided (未定) partner keeps the number. Without an answer, an unknown name counts as another partner.
@@ -141,10 +141,10 @@ def _turn(draft: Sheet, saved: Sheet, answer: str) -> int | None:
             return former.partner_turn
         if answer == PartnerChange.RESPELT:
             return saved.partner_turn
-    return saved.partner_turn if changes_partner(saved) else new_turn(draft)
+    return saved.partner_turn if changes_partner(saved) else next_partner_turn(draft)
 
 
-def new_turn(sheet: Sheet) -> int:
+def next_partner_turn(sheet: Sheet) -> int:
     last: int | None = timeline_of(sheet).versions(sheet).aggregate(last=Max("partner_turn"))["last"]
     return (last or 0) + 1
 
@@ -158,7 +158,7 @@ def _drop_values(draft: Sheet, former: Sheet, fields: Sequence[str]) -> None:
         value = getattr(draft, name)
         own = [row for row in value if row not in getattr(former, name)] if isinstance(value, list) else ""
         setattr(draft, name, own)
-    draft.answers = _answers(draft, draft.answers, names, source={})
+    draft.answers = _replace_answers(draft, draft.answers, names, source={})
     if not draft.partner_address and (partner := partner_named(draft.partner_name)):
         draft.partner_address = partner.address_on(kind_of(draft).period(draft)[0] or timezone.localdate())
     if names:
@@ -174,12 +174,12 @@ def _restore_values(draft: Sheet, former: Sheet) -> None:
     names = [name for name in candidates if is_empty(getattr(draft, name)) and not is_empty(getattr(former, name))]
     for name in names:
         setattr(draft, name, getattr(former, name))
-    draft.answers = _answers(draft, draft.answers, names, source=former.answers)
+    draft.answers = _replace_answers(draft, draft.answers, names, source=former.answers)
     if names:
         side_effects.report(f"{labels_of(names, kind)}（同じ相手方のため、変更前の内容に戻しました）")
 
 
-def _answers(
+def _replace_answers(
     sheet: Sheet, answers: stored_answers.Stored, names: Collection[str], source: stored_answers.Stored
 ) -> stored_answers.Stored:
     """Return the interview `answers`, with those that fill the fields `names` replaced by the answers in `source`.
@@ -195,7 +195,7 @@ def _answers(
 
 def _with_answers(version: Sheet, values: Mapping[str, Any], names: Collection[str], source: Sheet) -> dict[str, Any]:
     """Return the merge `values` with the interview answers for the fields `names` taken from `source`."""
-    answers = _answers(version, values.get("answers", version.answers), names, source.answers)
+    answers = _replace_answers(version, values.get("answers", version.answers), names, source.answers)
     others = {name: value for name, value in values.items() if name != "answers"}
     return (
         others

@@ -11,7 +11,7 @@ from registry.records.linked_contracts.sheets import paired_sheet
 from registry.records.models import RecordVersion
 from registry.records.models.parts import WithPartner
 from registry.records.partners.links import link_partner, new_partner
-from registry.records.partners.names import names_one_body, partner_named
+from registry.records.partners.names import is_single_organization, partner_named
 from registry.records.partners.periods import Sheet, first_day_of
 from registry.records.proposals.services.locks import lock_proposal
 from registry.records.proposals.services.notifications import notify
@@ -51,7 +51,7 @@ def _name(sheet: Sheet, name: str, address: str, write: WriteContext) -> None:
     partner = partner_named(name)
     sheet.partner_name = name
     sheet.partner_address = address or (partner.address_on(first_day_of(sheet)) if partner else "")
-    if partner is None and names_one_body(name):
+    if partner is None and is_single_organization(name):
         partner = new_partner(sheet)
     link_partner(sheet, partner, write)
     require_only_one(sheet, first_day_of(sheet), sheet.valid_to)

@@ -17,7 +17,7 @@ from registry.records.partners.periods import Sheet
 _KEEP = "keep"
 
 
-class UpdateField(forms.TypedChoiceField):
+class PartnerUpdateField(forms.TypedChoiceField):
     """Radio buttons that ask whether the partner register takes a new name or address. Cleans to None if unanswered.
 
     Nothing is preselected. The help text shows the old and new values and the affected records.
@@ -50,8 +50,8 @@ class UpdateField(forms.TypedChoiceField):
         )
 
 
-def update_fields(sheets: Sequence[Sheet]) -> dict[str, UpdateField]:
-    """Return, by field name, an `UpdateField` for each new partner name or address on the records.
+def update_fields(sheets: Sequence[Sheet]) -> dict[str, PartnerUpdateField]:
+    """Return, by field name, an `PartnerUpdateField` for each new partner name or address on the records.
 
     Records that make the same change to the same partner share a field.
     """
@@ -66,6 +66,6 @@ def update_fields(sheets: Sequence[Sheet]) -> dict[str, UpdateField]:
         if former.partner and (details := new_details(sheet, former.partner)):
             groups[former.partner, details].append(sheet)
     return {
-        f"updates_partner_{group[0].position}": UpdateField(partner, details, group)
+        f"updates_partner_{group[0].position}": PartnerUpdateField(partner, details, group)
         for (partner, details), group in groups.items()
     }

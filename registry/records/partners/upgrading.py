@@ -15,11 +15,11 @@ from nerima_core.history.bulk import BATCH, create_all_as, save_all_as
 from nerima_core.history.write_context import SYSTEM
 from registry.records.models import Partner
 from registry.records.partners.names import (
-    PartnerBook,
+    PartnerIndex,
     bare_name,
     is_same_name,
     is_similar_name,
-    names_one_body,
+    is_single_organization,
     partner_key,
 )
 from registry.records.partners.periods import PARTNER_KINDS, Sheet, first_day_of, sheets_of
@@ -39,8 +39,8 @@ def link_stored_partners() -> None:
     kinds = [kind for kind in PARTNER_KINDS if sheets_of(kind).filter(partner_turn=None).exists()]
     if not kinds:
         return
-    stored = PartnerBook()
-    book = PartnerBook()  # Receives the new partners, which must not affect how versions are grouped into periods.
+    stored = PartnerIndex()
+    book = PartnerIndex()  # Receives the new partners, which must not affect how versions are grouped into periods.
     for kind in kinds:
         for versions in _waiting_records(kind):
             by_record = defaultdict(list)
@@ -61,9 +61,9 @@ def _waiting_records(kind: RecordKind) -> Iterator[list[Sheet]]:
         yield list(sheets_of(kind).filter(**{f"{kind.identity}__in": keys}).order_by("valid_from", "pk"))
 
 
-def _set_turns(versions: Sequence[Sheet], book: PartnerBook) -> list[list[Sheet]]:
+def _set_turns(versions: Sequence[Sheet], book: PartnerIndex) -> list[list[Sheet]]:
     """Set `partner_turn` on the versions of one record, without saving, and return them grouped by company."""
-    names = _Names(versions, book)
+    names = _LegacyNameMatcher(versions, book)
     line = [version for version in versions if version.valid_from and not version.is_superseded]
     turns = count()
     for position, version in enumerate(line):
@@ -86,7 +86,7 @@ def _set_turns(versions: Sequence[Sheet], book: PartnerBook) -> list[list[Sheet]
     return list(companies.values())
 
 
-def _link(versions: Sequence[Sheet], book: PartnerBook) -> Partner | None:
+def _link(versions: Sequence[Sheet], book: PartnerIndex) -> Partner | None:
     """Link one company's versions to a single Partner, new if necessary, and return it, or None if none applies.
 
     A version that names a company that has since merged keeps that company's own Partner.
@@ -98,7 +98,7 @@ def _link(versions: Sequence[Sheet], book: PartnerBook) -> Partner | None:
         return None
     rows = (book.by_pk.get(version.partner_id or 0) or book.find(version.partner_name) for version in accepted)
     row = next(filter(None, rows), None)
-    if row is None and names_one_body(accepted[0].partner_name):
+    if row is None and is_single_organization(accepted[0].partner_name):
         row = book.add(accepted[0].partner_name.strip())
         row.address = accepted[0].partner_address
     if row is None:
@@ -111,10 +111,10 @@ def _link(versions: Sequence[Sheet], book: PartnerBook) -> Partner | None:
     return row
 
 
-class _Names:
+class _LegacyNameMatcher:
     """Decides whether two versions of one record name the same company, by the rules of release 1.0.0."""
 
-    def __init__(self, versions: Sequence[Sheet], book: PartnerBook) -> None:
+    def __init__(self, versions: Sequence[Sheet], book: PartnerIndex) -> None:
         self._versions = {version.pk: version for version in versions}
         self._stored = book
 

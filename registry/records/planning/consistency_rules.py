@@ -12,10 +12,18 @@ from django.urls import reverse
 from nerima_core.common import regime
 from nerima_core.organization import features
 from nerima_core.web.tasks.start_dates import first_of, first_written, local_day
-from registry.activities.consistency.rules import OFFICE, Inconsistency, Remedy, Rule, lasts, register, remedy
+from registry.activities.consistency.rules import (
+    OFFICE,
+    Inconsistency,
+    Remedy,
+    Rule,
+    is_in_force_on_or_after,
+    register,
+    remedy,
+)
 from registry.activities.models import ActivityVersion
 from registry.file_register.models import FileActivity, PersonalFile
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 from registry.records.consistency_rules import AUDITED_IN, RecordRule
 from registry.records.models import OutOfPurposeUseVersion, Proposal, RecordVersion
 from registry.records.planning.procedures import persons_of
@@ -38,7 +46,7 @@ class UnlinkedProviders(RecordRule):
     columns = [*RecordRule.columns, "providing_activity"]
 
     def may_apply(self, row: OutOfPurposeUseVersion, day: date) -> bool:
-        return lasts(row, day) and row.providing_activity_id is None
+        return is_in_force_on_or_after(row, day) and row.providing_activity_id is None
 
     def rows(self, day: date) -> QuerySet:
         numbered = ActivityVersion.objects.as_of(day).filter(activity__number__isnull=False)
@@ -109,7 +117,7 @@ class PlannedFiles(Rule):
         `has_file` is whether the activity has a personal file that was created after the proposal.
         """
         links = FileActivity.objects.filter(activity=OuterRef("activity"), is_linked=True)
-        links = links.exclude(version__status=ActivityStatus.WITHDRAWN)
+        links = links.exclude(version__status=FilingStatus.WITHDRAWN)
         begun = links.annotate(begun_at=first_of(PersonalFile.history.filter(id=OuterRef("version__file"))))
         has_file = Exists(begun.filter(begun_at__gte=OuterRef("proposed_at")))
         proposed_at = first_of(Proposal.history.filter(id=OuterRef("proposal")))

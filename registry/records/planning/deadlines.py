@@ -113,15 +113,18 @@ def _by_lead_time(rule: LeadTime | None, first: date) -> tuple[date | None, str]
 def _by_consultation(meetings: Sequence[PlannedMeeting]) -> tuple[date | None, str]:
     if not meetings:
         return None, "諮問する場合は、開始前に会議の承認が必要ですが、開始前の会議は登録されていません。" + _ASK
-    return meetings[-1].papers_due_on, f"諮問する場合は、開始前に会議の承認が必要です。{_last(meetings)}"
+    return meetings[-1].papers_due_on, f"諮問する場合は、開始前に会議の承認が必要です。{_last_meeting_text(meetings)}"
 
 
 def _by_report(meetings: Sequence[PlannedMeeting]) -> tuple[None, str]:
     """Return no deadline and a note on reporting to the council, since a record takes effect without that report."""
-    return None, f"審議会に報告する場合も、報告を待たずに開始できます。{_last(meetings)}" if meetings else ""
+    return (
+        None,
+        f"審議会に報告する場合も、報告を待たずに開始できます。{_last_meeting_text(meetings)}" if meetings else "",
+    )
 
 
-def _last(meetings: Sequence[PlannedMeeting]) -> str:
+def _last_meeting_text(meetings: Sequence[PlannedMeeting]) -> str:
     meeting = meetings[-1]
     due = f"{format_date(meeting.papers_due_on)}です。" if meeting.papers_due_on else f"登録されていません。{_ASK}"
     return f"登録されている開始前の最後の会議は{meeting}で、資料の提出期限は{due}"

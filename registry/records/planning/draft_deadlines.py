@@ -20,7 +20,7 @@ def deadline_of(records: Sequence[RecordVersion], deadlines: Deadlines) -> Deadl
     return deadlines.of([kind_of(record) for record in records], first)
 
 
-def days_ahead(drafts: Sequence[Proposal], today: date) -> dict[int, date]:
+def upcoming_deadlines(drafts: Sequence[Proposal], today: date) -> dict[int, date]:
     """Return a dict from draft pk to its submission deadline (提出期限), where that is known and has not passed.
 
     The drafts must have been loaded through `with_kinds`.

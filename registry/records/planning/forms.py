@@ -27,7 +27,7 @@ INTENTIONS = {
 SAME_ACTIVITY = "同じ業務の中での利用は目的外利用に該当しません。他の業務を選択してください。"
 
 
-def intentions() -> list[tuple[str, str]]:
+def intention_choices() -> list[tuple[str, str]]:
     """Return the choices for "what do you plan to do?": one for each record kind whose feature is switched on."""
     return [(code, str(words)) for code, words in INTENTIONS.items() if features.is_on(code)]
 
@@ -91,7 +91,7 @@ class QuestionsForm(ProjectForm):
 
     kind = forms.MultipleChoiceField(
         label="1　予定していることは何ですか",
-        choices=intentions,
+        choices=intention_choices,
         required=False,
         widget=forms.CheckboxSelectMultiple(attrs={"class": "boxes-v"}),
     )
@@ -210,7 +210,7 @@ class QuestionsForm(ProjectForm):
         headcount = given["headcount"]
         return Plan(
             department=activity.department if activity else given.get("department") or self.departments[0],
-            kinds=[KINDS[code] for code, _ in intentions() if code in codes],
+            kinds=[KINDS[code] for code, _ in intention_choices() if code in codes],
             activity=activity,
             activity_name=activity.name if activity else given["activity_name"],
             partner_name=given["partner_name"] if codes - {OUT_OF_PURPOSE.code} else "",

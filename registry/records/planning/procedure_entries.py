@@ -13,7 +13,7 @@ from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from registry.activities.models import Activity, ActivityVersion
 from registry.file_register.models import PersonalFile, PersonalFileVersion
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 from registry.records.models import Proposal
 
 
@@ -43,11 +43,11 @@ def file_entries(activity: Activity, proposal: Proposal, user: User) -> list[Pro
     An older file cannot be the new file that the proposal plans.
     """
     linked = PersonalFileVersion.objects.serving(activity.pk).filter(file__abolished_on=None, is_migrated=False)
-    rows = rules.permitted(linked.exclude(status=ActivityStatus.WITHDRAWN), user, "view_personalfileversion")
+    rows = rules.permitted(linked.exclude(status=FilingStatus.WITHDRAWN), user, "view_personalfileversion")
     created = proposal.history.aggregate(at=Min("history_date"))["at"]
     older = PersonalFile.history.filter(id__in=rows.values("file"), history_date__lt=created).values("id")
     # For each file, use its last registered version, or else the one in progress.
-    versions = sorted(rows.exclude(file__in=older), key=lambda row: (row.status == ActivityStatus.REGISTERED, row.pk))
+    versions = sorted(rows.exclude(file__in=older), key=lambda row: (row.status == FilingStatus.REGISTERED, row.pk))
     return [
         ProcedureEntry(one.name, one.get_status_display(), reverse("view_personalfile", args=[one.file_id]))
         for one in {one.file_id: one for one in versions}.values()

@@ -22,12 +22,12 @@ from registry.records.interview.question_definitions import questions
 from registry.records.models import Proposal, RecordVersion
 from registry.records.planning import procedure_entries
 from registry.records.planning.procedure_entries import ProcedureEntry
-from registry.records.planning.registrations import Unlinked, start_url, unlinked
+from registry.records.planning.registrations import UnlinkedGroup, start_registration_url, unlinked_groups
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, RecordKind
 from registry.records.states import Status
 
 
-class Persons(NamedTuple):
+class PersonRange(NamedTuple):
     """A range for the number of persons concerned (対象人数), both ends included. None means no bound."""
 
     lowest: int | None
@@ -40,17 +40,17 @@ class Persons(NamedTuple):
         return since + (f"{self.highest + 1:,}人未満" if self.highest else "") or "未定"
 
 
-def _bands() -> dict[str, Persons]:
+def _bands() -> dict[str, PersonRange]:
     starts = sorted(band.persons for band in assessment_rules.BANDS)
     ends = [*(start - 1 for start in starts[1:]), None]
-    return {str(start): Persons(start, end) for start, end in zip(starts, ends, strict=True)}
+    return {str(start): PersonRange(start, end) for start, end in zip(starts, ends, strict=True)}
 
 
-UNKNOWN = Persons(None, None)
+UNKNOWN = PersonRange(None, None)
 PERSONS = _bands() | {"unknown": UNKNOWN}
 
 
-def band_for(headcount: int) -> Persons:
+def band_for(headcount: int) -> PersonRange:
     """Return the range of persons that contains `headcount`."""
     return [one for one in _bands().values() if (one.lowest or 0) <= headcount][-1]
 
@@ -70,7 +70,7 @@ class Plan:
     providing_activity: ActivityVersion | None = None
     makes_file: bool = False
     uses_numbers: bool | None = None  # None, here and below, means unknown or unanswered
-    persons: Persons = UNKNOWN
+    persons: PersonRange = UNKNOWN
     uses_cloud: bool | None = None
     connects: bool | None = None
     start: PartialDate = BLANK
@@ -106,7 +106,7 @@ STARTS = {
 }
 
 
-def procedure(code: str, is_needed: bool | None, reason: str = "") -> Procedure:
+def build_procedure(code: str, is_needed: bool | None, reason: str = "") -> Procedure:
     """Build the Procedure for `code`, with a link to its first page unless `is_needed` is False."""
     name, link, route = STARTS[code]
     if is_needed is False:
@@ -189,15 +189,15 @@ def reviewed_procedures(proposal: Proposal, records: Sequence[RecordVersion], us
     it.
     """
     related = related_procedures(proposal, records, timezone.localdate())
-    waiting = unlinked(proposal, records, user) if proposal.new_activity_id else []
+    waiting = unlinked_groups(proposal, records, user) if proposal.new_activity_id else []
     if not (related or waiting):
         return []
-    begun = {noted.code: noted for noted in noted_for(proposal, records, waiting, user) if noted.entries}
+    begun = {noted.code: noted for noted in procedure_reminders(proposal, records, waiting, user) if noted.entries}
     found = [begun["activity"]] if "activity" in begun else []
     return found + [replace(verdict, entries=begun.get(verdict.code, verdict).entries) for verdict in related]
 
 
-def persons_of(record: RecordVersion) -> Persons:
+def persons_of(record: RecordVersion) -> PersonRange:
     """Return the range of persons for the record's volume (件数・人数), or UNKNOWN if it counts households or cases."""
     count = band_of(record.volume if hasattr(record, "volume") else questions()["persons"].words(record))
     if count is None or count.unit not in ("人", ""):
@@ -205,11 +205,11 @@ def persons_of(record: RecordVersion) -> Persons:
     band = band_for(count.lowest or 0)
     if band.highest is None or (count.highest is not None and count.highest <= band.highest):
         return band
-    return Persons(band.lowest, None) if band.lowest else UNKNOWN
+    return PersonRange(band.lowest, None) if band.lowest else UNKNOWN
 
 
-def noted_for(
-    proposal: Proposal, records: Sequence[RecordVersion], waiting: Sequence[Unlinked], user: User
+def procedure_reminders(
+    proposal: Proposal, records: Sequence[RecordVersion], waiting: Sequence[UnlinkedGroup], user: User
 ) -> list[Procedure]:
     """Return the procedures of which the proposal's page reminds the department.
 
@@ -222,10 +222,10 @@ def noted_for(
     related = related_procedures(proposal, records, timezone.localdate())
     asked += [(one.code, records[0]) for one in related if one.is_needed is not False]
     candidates = {sheet: group.candidates for group in waiting for sheet in group.sheets}
-    return [_noted(code, one, candidates.get(one, []), user) for code, one in asked]
+    return [_reminder(code, one, candidates.get(one, []), user) for code, one in asked]
 
 
-def _noted(code: str, record: RecordVersion, namesakes: Sequence[ActivityVersion], user: User) -> Procedure:
+def _reminder(code: str, record: RecordVersion, namesakes: Sequence[ActivityVersion], user: User) -> Procedure:
     """Build the reminder for the procedure `code`, with a prefilled link and the entries that already exist.
 
     `namesakes` are the activities that an unlinked record may refer to. One is used as the activity only if it is the
@@ -241,14 +241,14 @@ def _noted(code: str, record: RecordVersion, namesakes: Sequence[ActivityVersion
         entries = procedure_entries.file_entries(activity, proposal, user)
     else:
         entries = procedure_entries.work_entries(activity, user)
-    start = _prefilled(procedure(code, True), proposal.department_id, record.activity_name, activity)
-    url = start_url(proposal, record.activity_name) if code == "activity" else start.url
+    start = _prefilled(build_procedure(code, True), proposal.department_id, record.activity_name, activity)
+    url = start_registration_url(proposal, record.activity_name) if code == "activity" else start.url
     return replace(start, url=url, entries=entries)
 
 
 def _registration(plan: Plan) -> Procedure:
     if plan.activity is None:
-        return procedure("activity", True, "未登録の業務です。登録すると、記録票に業務登録番号が入ります。")
+        return build_procedure("activity", True, "未登録の業務です。登録すると、記録票に業務登録番号が入ります。")
     reason = "登録済みの業務です。目的や記録項目が変わる場合は、業務登録を変更してください。"
     if plan.activity.valid_from is None:
         reason = "業務登録は手続中です。案件の受理までに、登録が必要です。"
@@ -261,7 +261,7 @@ def _file(plan: Plan, day: date) -> Procedure:
         reason = (
             "新たなファイルは作成しません。既存のファイルの記録項目や提供先が変わる場合は、登録を変更してください。"
         )
-        return procedure("file", False, reason)
+        return build_procedure("file", False, reason)
     facts = publication.Facts(
         day=day,
         lowest=plan.persons.lowest,
@@ -271,24 +271,26 @@ def _file(plan: Plan, day: date) -> Procedure:
     )
     decision = publication.decide(facts)
     if decision.outcome is publication.Outcome.UNDECIDED:
-        return procedure("file", None, "個人情報ファイル簿への掲載の要否は、本人の数によって決まります。")
+        return build_procedure("file", None, "個人情報ファイル簿への掲載の要否は、本人の数によって決まります。")
     reasons = "、".join(f"{one.words.removesuffix('。')}（{one.citation}）" for one in decision.reasons)
     if decision.register:
         reason = (
             f"{decision.outcome.label}する対象です。{reasons}。適用除外に該当するかどうかは、登録の際に確認します。"
         )
-        return procedure("file", True, reason)
-    return procedure("file", False, f"個人情報ファイル簿への掲載は不要です。{reasons}。")
+        return build_procedure("file", True, reason)
+    return build_procedure("file", False, f"個人情報ファイル簿への掲載は不要です。{reasons}。")
 
 
 def _assessment(plan: Plan) -> Procedure:
     if not plan.uses_numbers:
-        return procedure("assessment", False, "個人番号（マイナンバー）を取り扱いません。")
+        return build_procedure("assessment", False, "個人番号（マイナンバー）を取り扱いません。")
     if plan.persons.lowest is None:
-        return procedure("assessment", None, "評価の要否は、事務の対象人数によって決まります。")
+        return build_procedure("assessment", None, "評価の要否は、事務の対象人数によって決まります。")
     least = assessment_rules.duty(plan.persons.lowest, 0, had_accident=False)
     source = f"対象人数が{plan.persons.label}（特定個人情報保護評価に関する{least.article}）"
     if least.level is assessment_rules.AssessmentLevel.NONE:
-        return procedure("assessment", False, f"{source}のため、評価の義務はありません。人数は事務全体で数えます。")
+        return build_procedure(
+            "assessment", False, f"{source}のため、評価の義務はありません。人数は事務全体で数えます。"
+        )
     reason = f"{source}のため、少なくとも{least.level.label}が必要です。評価の種類は、しきい値判断で確定します。"
-    return procedure("assessment", True, f"{reason}評価済みの事務は、評価書の変更の要否を確認してください。")
+    return build_procedure("assessment", True, f"{reason}評価済みの事務は、評価書の変更の要否を確認してください。")

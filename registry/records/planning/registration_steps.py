@@ -10,16 +10,16 @@ from nerima_core.organization.models import User
 from nerima_core.web.steps import Button, Step, StepLink
 from registry.activities.models import ActivityVersion
 from registry.activities.services import REQUIRED_TO_SUBMIT
-from registry.filing.states import UNDECIDED, ActivityStatus
+from registry.filing.states import UNDECIDED, FilingStatus
 from registry.records.models import Proposal, RecordVersion
-from registry.records.planning.registrations import Unlinked, start_url
+from registry.records.planning.registrations import UnlinkedGroup, start_registration_url
 from registry.records.planning.services.linking import sheet_key
 
 TITLE = "業務登録"
 
 
 def registration_steps(
-    proposal: Proposal, records: Sequence[RecordVersion], groups: Sequence[Unlinked], user: User, may: set[str]
+    proposal: Proposal, records: Sequence[RecordVersion], groups: Sequence[UnlinkedGroup], user: User, may: set[str]
 ) -> list[Step]:
     """Return the proposal page's activity registration steps: one per unlinked activity, or per linkable candidate.
 
@@ -31,7 +31,7 @@ def registration_steps(
     return [Step(TITLE, done=True, note=f"{one.activity_number} {one.activity_name}".strip()) for one in linked[:1]]
 
 
-def _steps(proposal: Proposal, group: Unlinked, user: User, may: set[str]) -> Iterator[Step]:
+def _steps(proposal: Proposal, group: UnlinkedGroup, user: User, may: set[str]) -> Iterator[Step]:
     is_own = proposal.owner.pk in user.department_ids_today
     if group.linkable:
         yield from (_linking(proposal, group, version, user, may) for version in group.linkable)
@@ -44,7 +44,7 @@ def _steps(proposal: Proposal, group: Unlinked, user: User, may: set[str]) -> It
         yield Step(TITLE, note=note, links=[_page(group.candidates[0])])
     else:
         may_start = is_own and "start_registration" in may
-        button = Button("業務登録を作成", start_url(proposal, group.name)) if may_start else None
+        button = Button("業務登録を作成", start_registration_url(proposal, group.name)) if may_start else None
         yield Step(TITLE, note=f"「{group.name}」は未登録です。所管課が業務登録を作成します。", button=button)
 
 
@@ -53,9 +53,9 @@ def _page(version: ActivityVersion) -> StepLink:
 
 
 def _under_way(version: ActivityVersion, user: User, is_own: bool) -> Step:
-    if version.status == ActivityStatus.SUBMITTED:
+    if version.status == FilingStatus.SUBMITTED:
         note, action, label = localize("情報公開課の審査待ちです。"), "register_activity", "業務登録を審査"
-    elif version.status == ActivityStatus.AWAITING_HEAD:
+    elif version.status == FilingStatus.AWAITING_HEAD:
         note, action, label = "課長の承認待ちです。", "approve_activity", "業務登録を承認"
     elif version.return_reason:
         note, action, label = "差し戻されています。", "edit_activity", "業務登録を修正"
@@ -70,7 +70,7 @@ def _under_way(version: ActivityVersion, user: User, is_own: bool) -> Step:
     return Step(TITLE, note=f"「{version.name}」は{note}", links=[_page(version)], button=button)
 
 
-def _linking(proposal: Proposal, group: Unlinked, version: ActivityVersion, user: User, may: set[str]) -> Step:
+def _linking(proposal: Proposal, group: UnlinkedGroup, version: ActivityVersion, user: User, may: set[str]) -> Step:
     number = version.activity.number or "番号未定"
     note = (
         f"「{version.name}」（{number}）が登録されています。記録票の「{group.name}」と同じ業務の場合は、関連付けます。"

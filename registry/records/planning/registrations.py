@@ -16,7 +16,7 @@ from nerima_core.common.text import name_key
 from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from registry.activities.models import Activity, ActivityVersion
-from registry.filing.states import UNDECIDED, ActivityStatus
+from registry.filing.states import UNDECIDED, FilingStatus
 from registry.records.models import Proposal, RecordVersion
 from registry.records.register.hits import read_number
 from registry.records.sheets.kinds import KINDS
@@ -27,7 +27,7 @@ HANDED_ON = [status for status in (Status.AWAITING_HEAD, *FINAL) if status not i
 
 
 @dataclass(frozen=True)
-class Unlinked:
+class UnlinkedGroup:
     """A group of a proposal's records that name the same activity but lack its link or its number."""
 
     sheets: Sequence[RecordVersion]
@@ -45,7 +45,7 @@ class Unlinked:
         If an activity number was entered, only the activity with that number qualifies.
         """
         typed = read_number(self.sheets[0].activity_number)
-        registered = [one for one in self.candidates if one.status == ActivityStatus.REGISTERED]
+        registered = [one for one in self.candidates if one.status == FilingStatus.REGISTERED]
         return [one for one in registered if not typed or typed == one.activity.number]
 
     @property
@@ -54,27 +54,27 @@ class Unlinked:
         return any(sheet.valid_from for sheet in self.sheets)
 
 
-def start_url(proposal: Proposal, name: str) -> str:
+def start_registration_url(proposal: Proposal, name: str) -> str:
     """Return the URL of the page that drafts the activity registration (業務登録) of `name` for this proposal."""
     return f"{reverse('start_registration', args=[proposal.pk])}?{urlencode({'name': name})}"
 
 
-def unlinked(proposal: Proposal, records: Sequence[RecordVersion], actor: Actor) -> list[Unlinked]:
+def unlinked_groups(proposal: Proposal, records: Sequence[RecordVersion], actor: Actor) -> list[UnlinkedGroup]:
     """Return the records that lack their activity link or number, grouped by activity with its candidate matches.
 
     Groups follow the order of the records. It takes one query, or none if every record is linked.
     """
     groups: dict[tuple[int | None, str, str], list[RecordVersion]] = defaultdict(list)
-    for record in filter(_waits, records):
+    for record in filter(_needs_activity_link, records):
         groups[record.activity_id, read_number(record.activity_number), name_key(record.activity_name)].append(record)
     if not groups:
         return []
     known = Q(department=proposal.department_id) | Q(activity__number__in=[number for _, number, _ in groups])
     known |= Q(activity__in=[pk for pk in (proposal.new_activity_id, *(pk for pk, _, _ in groups)) if pk])
     latest = ActivityVersion.objects.latest_of_each().filter(known, abolished_on=None)
-    rows = rules.permitted(latest.exclude(status=ActivityStatus.WITHDRAWN), actor, "view_activityversion")
+    rows = rules.permitted(latest.exclude(status=FilingStatus.WITHDRAWN), actor, "view_activityversion")
     versions = list(rows.select_related("activity").order_by("pk"))
-    found = [Unlinked(sheets, _candidates(sheets[0], versions, proposal)) for sheets in groups.values()]
+    found = [UnlinkedGroup(sheets, _candidates(sheets[0], versions, proposal)) for sheets in groups.values()]
     # The registration started from this proposal may have been given another name.
     taken = {one.activity_id for group in found for one in group.candidates} | {one.activity_id for one in records}
     renamed = [one for one in versions if one.activity_id == proposal.new_activity_id and one.activity_id not in taken]
@@ -85,7 +85,7 @@ def unlinked(proposal: Proposal, records: Sequence[RecordVersion], actor: Actor)
     ]
 
 
-def _waits(record: RecordVersion) -> bool:
+def _needs_activity_link(record: RecordVersion) -> bool:
     """Return whether the record still needs its activity link or number.
 
     A pending change (変更) does not: it gets the link from the version that it replaces.
@@ -125,7 +125,7 @@ def awaits_department(today: date) -> Q:
 
 def awaits_office(today: date) -> Q:
     """Return a filter for proposals with an effective record that lacks the link or number of a registered activity."""
-    registered = ActivityVersion.objects.filter(status=ActivityStatus.REGISTERED, valid_to=None)
+    registered = ActivityVersion.objects.filter(status=FilingStatus.REGISTERED, valid_to=None)
     # The `IN` lists are evaluated once. The per-record subquery comes last, so it runs only for the few name matches.
     namesake = registered.filter(name=OuterRef("activity_name"), department=OuterRef("proposal__department"))
     named = Q(proposal__new_activity__in=registered.values("activity"))
@@ -142,7 +142,7 @@ def unnumbered_activities(today: date) -> QuerySet:
     """
     gaps = (Q(activity__in=sheets.filter(activity_number="").values("activity")) for sheets in _effective_sheets(today))
     gives_numbers = Exists(Activity.objects.filter(number__isnull=False))
-    registered = ActivityVersion.objects.filter(status=ActivityStatus.REGISTERED, valid_to=None)
+    registered = ActivityVersion.objects.filter(status=FilingStatus.REGISTERED, valid_to=None)
     return registered.filter(gives_numbers, reduce(or_, gaps), activity__number=None)
 
 

@@ -7,12 +7,12 @@ from datetime import date
 from django.template.loader import render_to_string
 
 from nerima_core.common.wareki import format_date
-from nerima_core.printing.prose.typesetting import pieces
+from nerima_core.printing.prose.typesetting import typeset_blocks
 from registry.records.models import Proposal, RecordVersion
 from registry.records.papers.changed_sheets import reason_of
 from registry.records.papers.composing import Composed, ComposedSection, number_of
 from registry.records.proposals.presenting import facts
-from registry.records.proposals.self_approvals import writer_of
+from registry.records.proposals.self_approvals import author_name
 from registry.records.proposals.services.routes import offered_routes
 from registry.records.sheets.kinds import kind_of
 from registry.records.states import Route
@@ -48,7 +48,7 @@ class Filing:
             underlined_only=False,
             numbering="",
             sections=[
-                ComposedSection(str(at), [heading], pieces("\n".join(lines)), "", False)
+                ComposedSection(str(at), [heading], typeset_blocks("\n".join(lines)), "", False)
                 for at, (heading, lines) in enumerate(parts)
             ],
         )
@@ -78,7 +78,7 @@ def _head(proposal: Proposal) -> list[str]:
         f"文書番号　{proposal.document_number or EMPTY}",
         f"保存年限　{proposal.retention or EMPTY}",
         f"所管課　　{proposal.department.full_name}",
-        f"起案者　　{writer_of(proposal)}",
+        f"起案者　　{author_name(proposal)}",
         f"提出日　　{format_date(proposal.form_date) if proposal.form_date else '未提出'}",
         "",
         f"件名　　　{proposal.title}",

@@ -109,15 +109,15 @@ def _any_late_sheet() -> str:
 
 def _start(kind: RecordKind) -> str:
     if kind is LINKAGE:
-        return f"CASE WHEN s.replaces_id IS NULL THEN {_latest('linked_on')} ELSE {_latest('changed_on')} END"
-    days = [_latest("period_from"), _latest("continues_from")]
+        return f"CASE WHEN s.replaces_id IS NULL THEN {_day_sql('linked_on')} ELSE {_day_sql('changed_on')} END"
+    days = [_day_sql("period_from"), _day_sql("continues_from")]
     if kind.has_grounds:
         is_preapproved = f"""CAST(s.grounds AS TEXT) LIKE '%%"{Ground.PREAPPROVED.value}"%%'"""
-        days.insert(0, f"CASE WHEN {is_preapproved} THEN {_latest('applied_on')} END")
+        days.insert(0, f"CASE WHEN {is_preapproved} THEN {_day_sql('applied_on')} END")
     return f"COALESCE({', '.join(days)})"
 
 
-def _latest(column: str) -> str:
+def _day_sql(column: str) -> str:
     """Return SQL for the last day that a PartialDateField column (`START/END/…`) can mean.
 
     The SQL gives the start if there is no end, and NULL for a blank value.

@@ -19,7 +19,7 @@ from registry.records.contracts.services import contracts
 from registry.records.filings.links import part_url
 from registry.records.models import Confirmation, OutsourcingVersion, Paper, Proposal, RecordVersion
 from registry.records.models.renewals import RenewalChoice, RenewalLine
-from registry.records.partners.periods import last_of_company, last_of_former_company
+from registry.records.partners.periods import last_of_former_company, last_version_with_company
 from registry.records.proposals.presenting import Card
 from registry.records.proposals.self_approvals import (
     ABOLITION,
@@ -356,7 +356,7 @@ class ProposalProgress:
                 note = "契約の途中の変更です。未登録の契約番号や特記事項の締結日があれば、登録できます。"
             elif record.contract_number and not is_signed:
                 note = "特記事項の締結日が未登録です。"
-            may_add = may and contracts.open_at_signing(record)
+            may_add = may and contracts.missing_signing_fields(record)
             yield Step(
                 "契約内容の登録",
                 done=is_signed,
@@ -375,7 +375,7 @@ class ProposalProgress:
             return Step(title, done=True, optional=True, note=note)
         until = record.valid_to or date.max
         is_near = until - _RETURN_NOTICE <= today
-        if is_near and last_of_company(record) != record:
+        if is_near and last_version_with_company(record) != record:
             return Step(title, unneeded=True, note=f"{about}同じ委託先への委託が、後の記録票に続いています。")
         if until <= today and yearly_contracts.undecided([record], today):
             return Step(title, optional=True, note=f"{about}先に、年度更新で、満了後も続いているかどうかを確定します。")

@@ -50,7 +50,7 @@ def submission_of(proposal: Proposal) -> dict[str, str]:
     return Proposal.objects.filter(pk=proposal.pk).values_list(submission(), flat=True).get() or {}
 
 
-def writer_of(proposal: Proposal) -> str:
+def author_name(proposal: Proposal) -> str:
     """Return the name of the proposal's author (起案者), or a placeholder text if it has none."""
     if proposal.written_by:
         return proposal.written_by.name

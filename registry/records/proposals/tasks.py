@@ -23,8 +23,8 @@ from nerima_core.web.tasks.start_dates import local_day
 from registry.records import models
 from registry.records.models import Confirmation, Inquiry, Proposal
 from registry.records.models.proposals import ProposalQuerySet
-from registry.records.models.renewals import holding_lines
-from registry.records.planning.draft_deadlines import days_ahead
+from registry.records.models.renewals import lines_with_batch_drafts
+from registry.records.planning.draft_deadlines import upcoming_deadlines
 from registry.records.review.inquiring import questions
 from registry.records.states import Status
 
@@ -41,7 +41,7 @@ class _Arrival(TypedDict):
     arrived_at: datetime | None
 
 
-def proposals_in(status: Status) -> StrOrPromise:
+def proposal_list_url(status: Status) -> StrOrPromise:
     """Return the lazy URL of the proposal list filtered by `status`."""
     return reverse_lazy("proposal_list", query={"status": status})
 
@@ -150,7 +150,7 @@ class ProposalsToApprove(Proposals):
     form = "approve_proposal"
     assumed_days = 3
     actions = ("approve_proposal",)
-    list_url = proposals_in(Status.AWAITING_HEAD)
+    list_url = proposal_list_url(Status.AWAITING_HEAD)
     queryset = Proposal.objects.filter(status=Status.AWAITING_HEAD)
     ordering = ["pk"]
     can_return = True
@@ -164,7 +164,7 @@ class ScheduledProposals(Proposals):
     actions = ("decide_proposal",)
     roles = [Role.OFFICE]
     counted_in = None
-    list_url = proposals_in(Status.SCHEDULED)
+    list_url = proposal_list_url(Status.SCHEDULED)
     queryset = Proposal.objects.filter(status=Status.SCHEDULED)
 
 
@@ -176,7 +176,7 @@ class AcceptedProposals(Proposals):
     actions = ("decide_proposal",)
     roles = [Role.OFFICE]
     counted_in = None
-    list_url = proposals_in(Status.ACCEPTED)
+    list_url = proposal_list_url(Status.ACCEPTED)
     queryset = Proposal.objects.filter(status=Status.ACCEPTED)
 
 
@@ -191,12 +191,12 @@ class ProposalDrafts(Proposals, Drafts):
     button = "再開"
     assumed_days = 7
     actions = ("request_approval",)
-    list_url = proposals_in(Status.DRAFT)
+    list_url = proposal_list_url(Status.DRAFT)
     form = "resume_proposal"
 
     def rows(self) -> QuerySet:
         # These drafts are covered by the renewal (年度更新) task.
-        return super().rows().exclude(pk__in=holding_lines().values("proposal"))
+        return super().rows().exclude(pk__in=lines_with_batch_drafts().values("proposal"))
 
     def read(self, rows: QuerySet) -> QuerySet:
         drafts: QuerySet = super().read(cast(ProposalQuerySet, rows).with_kinds())
@@ -207,7 +207,7 @@ class ProposalDrafts(Proposals, Drafts):
 
         After its first week, a draft's target is its submission deadline (提出期限), if known.
         """
-        days = days_ahead([row for row in items if self._has_had_its_week(row)], self.day)
+        days = upcoming_deadlines([row for row in items if self._has_had_its_week(row)], self.day)
         tasks = []
         for row in items:
             task = self.task(row)

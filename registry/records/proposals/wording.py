@@ -16,7 +16,7 @@ def is_model_ward() -> bool:
     return municipality.last_read().name in {"", MODEL_WARD}
 
 
-def reworded(text: str) -> str:
+def adapt_to_municipality(text: str) -> str:
     """Return a built-in text adapted to this municipality's terms and its format of activity numbers (業務登録番号).
 
     Article numbers of the model ward's former ordinance are removed for other municipalities.

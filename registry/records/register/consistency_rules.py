@@ -15,16 +15,16 @@ from registry.activities.consistency.relation_types import (
     Among,
     AmongAlsoAdded,
     Answer,
-    Beginning,
     Breach,
     Changes,
     Implies,
     Open,
+    PrefixAnswer,
     SensitiveItems,
     Shape,
     Within,
 )
-from registry.activities.consistency.relations import FiledRelation, Relation, moving
+from registry.activities.consistency.relations import FiledRelation, Relation, move_date_remedies
 from registry.activities.consistency.rules import Cause, Inconsistency, Remedy, register, remedy
 from registry.activities.consistency.sources import NOTICE, RegisterSnapshot, RelatedVersions, Version, activity_of
 from registry.activities.models import Activity, ActivityVersion
@@ -39,7 +39,7 @@ from registry.records.consistency_rules import AUDITED_IN, RecordRule, partner_n
 from registry.records.models.grounds import SensitiveData
 from registry.records.models.parts import ChangeKind
 from registry.records.models.record_versions import end_in_effect
-from registry.records.partners.names import PartnerBook, partner_key
+from registry.records.partners.names import PartnerIndex, partner_key
 from registry.records.partners.undecided_partners import may_be_named
 from registry.records.planning.recipient_lists import is_listed, is_made_once
 from registry.records.register.expired_records import LapsedRecords
@@ -72,13 +72,13 @@ class RecordRelation(Relation, RecordRule):
         if breach.is_early:  # the acceptance can be undone on the proposal's page
             proposal = misfit.row.proposal
             misfit.remedies = [
-                *moving(misfit.row),
+                *move_date_remedies(misfit.row),
                 Remedy("案件を開く", "view_proposal", proposal, proposal.get_absolute_url()),
             ]
         elif breach.lacking:
             misfit.remedies = [remedy("業務登録の変更を起案", "revise_activity", breach.lacking)]
         else:
-            self.offer_change(misfit)
+            self.add_change_remedies(misfit)
 
 
 class UnconfirmedCategories(RecordRelation):
@@ -140,7 +140,7 @@ class AmongRecipients(Among):
         return ~Q(recipients="") & self.source.exists(Q(valid_to__lte=day + NOTICE))
 
     def breaches(self, rows: Sequence[Version], reading: RegisterSnapshot) -> Iterator[Breach]:
-        book = PartnerBook()
+        book = PartnerIndex()
         files = PersonalFileVersion.objects.filter(file__in=[row.file_id for row in rows], valid_from__isnull=False)
         held_from = dict(files.order_by().values_list("file").annotate(Min("valid_from")))
         for row, entries in zip(rows, reading.entries(self.source, rows, None), strict=True):
@@ -191,7 +191,7 @@ for _kind in KINDS.values():
 for _kind in (OUT_OF_PURPOSE, PROVISION, LINKAGE):
     register(LapsedRecords, _kind)
 for _kind in (OUTSOURCING, LINKAGE):
-    register(UndecidedPartner, _kind, "open-partner", Open(Beginning("partner_name", "未定", "が未定です")))
+    register(UndecidedPartner, _kind, "open-partner", Open(PrefixAnswer("partner_name", "未定", "が未定です")))
 
 register(RecordRelation, OUT_OF_PURPOSE, "within-provider", Within(_PROVIDER))
 _CARRIER = replace(_records(OUTSOURCING, "over_outsourcing", "outsourcing"), noun="経由する外部委託")

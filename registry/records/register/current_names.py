@@ -13,7 +13,7 @@ from nerima_core.common.wareki import format_date
 from registry.activities.models import ActivityVersion
 from registry.records.models import Partner, RecordVersion
 from registry.records.models.partners import name_on
-from registry.records.partners.names import PartnerBook, is_same_name, partner_key
+from registry.records.partners.names import PartnerIndex, is_same_name, partner_key
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, RecordKind
 from registry.records.states import Status
 
@@ -21,17 +21,17 @@ ACTIVITY_NAMES, PARTNER_NAMES = "activity_names", "partner_names"
 _GIVEN_UP = (Status.WITHDRAWN, Status.REJECTED)
 
 
-def business_fields(kind: RecordKind) -> tuple[str, ...]:
+def activity_link_fields(kind: RecordKind) -> tuple[str, ...]:
     """Return the names of the record kind's foreign keys to activities. Each has its printed name in `<field>_name`."""
     return ("activity", "providing_activity") if kind is OUT_OF_PURPOSE else ("activity",)
 
 
-def with_present_names(rows: QuerySet[Any], kind: RecordKind, day: date) -> QuerySet[Any]:
-    """Annotate the records with the names on `day` that `renamed_business` and `renamed_partner` read."""
+def with_current_names(rows: QuerySet[Any], kind: RecordKind, day: date) -> QuerySet[Any]:
+    """Annotate the records with the names on `day` that `renamed_activity` and `renamed_partner` read."""
     begun = ActivityVersion.objects.filter(valid_from__lte=day).order_by("-valid_from")
     names: dict[str, Any] = {
         f"{field}_now": Subquery(begun.filter(activity=OuterRef(field)).values("name")[:1])
-        for field in business_fields(kind)
+        for field in activity_link_fields(kind)
     }
     if kind is not OUT_OF_PURPOSE:
         names |= {
@@ -51,7 +51,7 @@ def with_present_names(rows: QuerySet[Any], kind: RecordKind, day: date) -> Quer
     return annotated
 
 
-def renamed_business(record: Any, field: str = "activity") -> str:
+def renamed_activity(record: Any, field: str = "activity") -> str:
     """Return the current name of the record's activity, or "" if the record already shows that name."""
     now = getattr(record, f"{field}_now", None) or ""
     return now if name_key(now) != name_key(getattr(record, f"{field}_name", "")) else ""
@@ -75,17 +75,17 @@ def _newer_name(printed: str, latest: str, former_names: list[dict[str, str]], d
 def name_changes(record: Any) -> list[str]:
     """Return a sentence for each outdated name or address on the record, and for each successor of its partner.
 
-    `record` must be annotated by `with_present_names`.
+    `record` must be annotated by `with_current_names`.
     """
     found = [
         f"{words}「{getattr(record, f'{field}_name')}」の現在の名称は、「{now}」です。"
         for field, words in (("activity", "業務"), ("providing_activity", "提供する業務"))
-        if (now := renamed_business(record, field))
+        if (now := renamed_activity(record, field))
     ]
     if not getattr(record, "partner_name", ""):
         return found
     # A record written before its partner was registered has only the name, and no link.
-    partner = record.partner or PartnerBook().find(record.partner_name)
+    partner = record.partner or PartnerIndex().find(record.partner_name)
     if partner is None:
         return found
     today = timezone.localdate()
@@ -95,19 +95,19 @@ def name_changes(record: Any) -> list[str]:
     is_old = address and name_key(address) == name_key(getattr(record.replaces, "partner_address", ""))
     if has_other_address(record.partner_address, address) and not is_old:
         found.append(f"相手方の台帳では、「{partner.name_on(today)}」の住所は「{address}」です。")
-    return found + [succession_words(one) for one in with_successors(partner) if one.successor_id]
+    return found + [succession_text(one) for one in with_successors(partner) if one.successor_id]
 
 
 def has_other_address(printed: str, address: str) -> bool:
     return bool(printed and address) and name_key(printed) != name_key(address)
 
 
-def succession_words(partner: Any) -> str:
+def succession_text(partner: Any) -> str:
     """Return a sentence that names the partner's successor and the date of the succession."""
     return f"相手方「{partner}」の承継先は、「{partner.successor}」です（{format_date(partner.succeeded_on)}から）。"
 
 
-def with_successors(partner: Partner | None, book: PartnerBook | None = None) -> Iterator[Partner]:
+def with_successors(partner: Partner | None, book: PartnerIndex | None = None) -> Iterator[Partner]:
     """Yield `partner`, its successor, that one's successor, and so on. Each costs a query unless `book` is given."""
     seen = set()
     while partner is not None and partner.pk not in seen:
@@ -127,13 +127,13 @@ def other_names(kind: RecordKind, records: Sequence[Any]) -> dict[int, dict[str,
     Each value maps ACTIVITY_NAMES and PARTNER_NAMES to the names that the record does not show, one per line. It takes
     at most two queries.
     """
-    fields = business_fields(kind)
+    fields = activity_link_fields(kind)
     keys = {getattr(record, f"{field}_id") for record in records for field in fields} - {None}
     registered: dict[int, list[str]] = defaultdict(list)
     versions = ActivityVersion.objects.filter(activity__in=keys, valid_from__isnull=False).order_by("-valid_from")
     for activity, name in versions.values_list("activity", "name"):
         registered[activity].append(name)
-    book = _book({record.partner_id for record in records}) if records and kind is not OUT_OF_PURPOSE else None
+    book = _partner_index({record.partner_id for record in records}) if records and kind is not OUT_OF_PURPOSE else None
     found = {}
     for record in records:
         businesses = [name for field in fields for name in registered[getattr(record, f"{field}_id")]]
@@ -149,11 +149,11 @@ def _lines(names: Iterable[str], on_sheet: Collection[str]) -> str:
     return "\n".join(name for name in dict.fromkeys(names) if name not in on_sheet)
 
 
-def _book(keys: Collection[int | None]) -> PartnerBook:
-    """Return a `PartnerBook` of the partners in `keys` and of all that were renamed or are part of a succession."""
+def _partner_index(keys: Collection[int | None]) -> PartnerIndex:
+    """Return a `PartnerIndex` of the partners in `keys` and of all that were renamed or are part of a succession."""
     successors = Partner.objects.filter(successor__isnull=False).values("successor")
     changed = ~Q(former_names=[]) | Q(successor__isnull=False) | Q(pk__in=successors)
-    return PartnerBook(among=changed | Q(pk__in=[key for key in keys if key]))
+    return PartnerIndex(among=changed | Q(pk__in=[key for key in keys if key]))
 
 
 def with_predecessors(partners: Iterable[Partner]) -> list[Partner]:
@@ -170,13 +170,13 @@ def related_name_keys(record: Any) -> set[str]:
 
     It takes one query.
     """
-    book = _book([record.partner_id])
+    book = _partner_index([record.partner_id])
     line = list(with_successors(book.by_pk.get(record.partner_id) or book.find(record.partner_name), book))
     same = [one for one in book.by_pk.values() if line and line[-1] in with_successors(one, book)]
     return {partner_key(name) for one in same for name in names_of(one)}
 
 
-def naming_partners(kind: RecordKind, partners: Collection[Partner]) -> QuerySet[Any]:
+def records_with_partners(kind: RecordKind, partners: Collection[Partner]) -> QuerySet[Any]:
     """Return the records of `kind` that are linked to one of `partners`, or are unlinked and have one of
     their names.
     """
@@ -188,7 +188,7 @@ def naming_partners(kind: RecordKind, partners: Collection[Partner]) -> QuerySet
     return rows
 
 
-def naming_successors(partner: Partner) -> list[QuerySet[RecordVersion]]:
+def records_moved_to_successors(partner: Partner) -> list[QuerySet[RecordVersion]]:
     """Return one QuerySet per kind of the records that switched from `partner` to one of its successors.
 
     The record itself, or the version that it replaces, named `partner` before.
@@ -196,17 +196,19 @@ def naming_successors(partner: Partner) -> list[QuerySet[RecordVersion]]:
     later, found = [one for one in with_successors(partner) if one != partner], []
     for kind in (one for one in KINDS.values() if one is not OUT_OF_PURPOSE):
         had = kind.model.history.filter(partner=partner).values("id")
-        rows: QuerySet = kind.model.objects.filter(Q(pk__in=had) | Q(replaces__in=naming_partners(kind, [partner])))
+        rows: QuerySet = kind.model.objects.filter(
+            Q(pk__in=had) | Q(replaces__in=records_with_partners(kind, [partner]))
+        )
         rows = rows.exclude(status__in=_GIVEN_UP)
         found.append(rows.filter(partner__in=later, ends_on=None))
     return found
 
 
-def bearing_present_name(partner: Partner) -> list[QuerySet[RecordVersion]]:
+def records_with_current_name(partner: Partner) -> list[QuerySet[RecordVersion]]:
     """Return one QuerySet per kind of the records that show the partner's current name, in any spelling."""
     found = []
     for kind in (one for one in KINDS.values() if one is not OUT_OF_PURPOSE):
-        rows = naming_partners(kind, [partner]).filter(ends_on=None).exclude(status__in=_GIVEN_UP)
+        rows = records_with_partners(kind, [partner]).filter(ends_on=None).exclude(status__in=_GIVEN_UP)
         names = set(rows.values_list("partner_name", flat=True))
         found.append(
             rows.filter(partner_name__in=[one for one in names if partner_key(one) == partner_key(partner.name)])
@@ -214,10 +216,10 @@ def bearing_present_name(partner: Partner) -> list[QuerySet[RecordVersion]]:
     return found
 
 
-def naming_businesses(kind: RecordKind, activities: Collection[int]) -> QuerySet[Any]:
+def records_with_activities(kind: RecordKind, activities: Collection[int]) -> QuerySet[Any]:
     """Return the records of `kind` whose own or providing activity is one of `activities`."""
     on_a_side = Q()
-    for field in business_fields(kind):
+    for field in activity_link_fields(kind):
         on_a_side |= Q((f"{field}__in", activities))
     rows: QuerySet[Any] = kind.model.objects.filter(on_a_side)
     return rows

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterator, Sequence
 
 from nerima_core.common.row_fields import RowsField
-from nerima_core.history.record_history import Chapter
+from nerima_core.history.record_history import VersionSummary
 from registry.filing.sheets.entry_sheet import EntrySheet
 from registry.filing.sheets.lines import SheetLine
 from registry.records.interview import stored_answers
@@ -21,7 +21,7 @@ _TERM = ("linked_until", "continuing_clause")  # earlier layouts of a linkage do
 
 
 def entry_sheet(
-    record: RecordVersion, chapters: Sequence[Chapter], *, marks_change: bool, confirm_url: str
+    record: RecordVersion, chapters: Sequence[VersionSummary], *, marks_change: bool, confirm_url: str
 ) -> EntrySheet:
     """Build the record's on-screen sheet, with the answers that it does not print listed below.
 

@@ -51,7 +51,9 @@ class LapsedRecords(RecordRule):
         last_day = fiscal_year.first_day(fiscal_year.of(day)) - timedelta(days=1)
         for row in rows:
             words = f"期間が{format_date(last_day)}に満了し、効力のある記録票がありません。"
-            misfit = self.offer_change(Inconsistency(self, row, words, [row.valid_to], row.valid_to, cause=cause))
+            misfit = self.add_change_remedies(
+                Inconsistency(self, row, words, [row.valid_to], row.valid_to, cause=cause)
+            )
             if misfit.remedies:  # no change is under way
                 misfit.words += "続いている場合は変更の案件を作成し、終わった場合は「対応不要とする」を押してください。"
                 misfit.remedies = [remedy("変更の案件を作成", "revise_record", row, self.kind)]

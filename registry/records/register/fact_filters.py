@@ -5,11 +5,11 @@ from django.db.models import Exists, OuterRef, Q, Subquery
 from nerima_core.organization.models import Department, Succession
 from registry.activities.models import ActivityVersion
 from registry.records.models import Partner
-from registry.records.register.current_names import business_fields
+from registry.records.register.current_names import activity_link_fields
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, RecordKind
 
 
-def may_differ(kind: RecordKind) -> Q:
+def may_be_outdated(kind: RecordKind) -> Q:
     """Return a filter for the records with a source (activity, department, partner or earlier version) that has
     changed.
 
@@ -21,7 +21,9 @@ def may_differ(kind: RecordKind) -> Q:
         before = history.filter(id=OuterRef(original), history_id__lt=Subquery(created)).order_by("-history_id")
         # every edit of a text increments `lock`
         found |= Q((f"{original}__lock__gt", Subquery(before.values("lock")[:1])))
-    for activity, unit in zip(business_fields(kind), ("proposal__department", "providing_department"), strict=False):
+    for activity, unit in zip(
+        activity_link_fields(kind), ("proposal__department", "providing_department"), strict=False
+    ):
         versions = ActivityVersion.history.filter(activity_id=OuterRef(activity), valid_from__isnull=False)
         found |= Q(Exists(versions.exclude(name=OuterRef(f"{activity}_name"), department_id=OuterRef(unit))))
         edited = Department.history.filter(history_type="~")

@@ -27,9 +27,9 @@ from registry.records.models.partners import address_on, name_on
 from registry.records.models.parts import WithPartner
 from registry.records.partners.names import partner_key, partner_named
 from registry.records.partners.replacements import partner_fields
-from registry.records.register.current_names import business_fields
+from registry.records.register.current_names import activity_link_fields
 from registry.records.register.services.revisions import OWN_FIELDS
-from registry.records.register.table_history import Trail
+from registry.records.register.table_history import TableHistory
 from registry.records.sheets.kinds import kind_of, sheet_name
 from registry.records.sheets.kinds.base import NAMES
 from registry.records.sheets.stale import in_words_of
@@ -75,7 +75,7 @@ def changes(sheet: RecordVersion, values: Values) -> list[fact_snapshots.Changed
     ]
 
 
-def take(sheet: RecordVersion, values: Values) -> None:
+def apply_new_values(sheet: RecordVersion, values: Values) -> None:
     """Set the `values` that `outdated` found on the record, and update the links derived from them. Does not save."""
     for name, value in values.items():
         setattr(sheet, name, value)
@@ -140,18 +140,20 @@ class _Sources:
         keys = Q(id__in=[*before, *(one.pk for one in sheets if one.pk)])
         keys |= Q(id__in=kind.model.history.filter(id__in=before).values("replaces_id"))
         columns = ["action", "replaces_id", "valid_from", *self.copied, *(["partner_id"] if self.has_partner else [])]
-        self.sheets = Trail(kind.model.history.filter(keys), *columns)
-        activities = {one.serializable_value(field) for one in sheets for field in business_fields(kind)} - {None}
+        self.sheets = TableHistory(kind.model.history.filter(keys), *columns)
+        activities = {one.serializable_value(field) for one in sheets for field in activity_link_fields(kind)} - {None}
         period = "valid_from", "valid_to"
         versions = ActivityVersion.history.filter(activity_id__in=activities)
-        self.activities = Trail(versions, "activity_id", "name", "department_id", *period)
+        self.activities = TableHistory(versions, "activity_id", "name", "department_id", *period)
         self.versions: dict[int | None, list[int | None]] = defaultdict(list)
         for pk, rows in self.activities.rows.items():
             self.versions[rows[-1].activity_id].append(pk)
-        self.units = Trail(Department.history.all(), "kind", "name", "head_title", "parent_id", "is_cancelled", *period)
-        self.successions = Trail(Succession.history.all(), "before_id", "after_id", "on", "is_cancelled")
+        self.units = TableHistory(
+            Department.history.all(), "kind", "name", "head_title", "parent_id", "is_cancelled", *period
+        )
+        self.successions = TableHistory(Succession.history.all(), "before_id", "after_id", "on", "is_cancelled")
         partners = Partner.history.all() if self.has_partner else Partner.history.none()
-        self.partners = Trail(
+        self.partners = TableHistory(
             partners, "name", "address", "former_names", "detail_changes", "successor_id", "succeeded_on"
         )
         self.by_name = {partner_key(row.name): pk for pk, rows in self.partners.rows.items() for row in rows}

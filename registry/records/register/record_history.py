@@ -10,7 +10,7 @@ from nerima_core.organization import features, rules
 from nerima_core.organization.models import User
 from registry.records.linked_contracts.sheets import is_paired
 from registry.records.models import Proposal, RecordVersion
-from registry.records.register.current_names import with_present_names
+from registry.records.register.current_names import with_current_names
 from registry.records.register.services.reversals import FILLED_BY
 from registry.records.sheets.kinds import RecordKind, kind_of
 
@@ -33,7 +33,7 @@ _ON_THE_PROPOSALS_PAGE = [
 ]
 
 
-def story(user: User, record: RecordVersion) -> RecordHistory:
+def history_of_record(user: User, record: RecordVersion) -> RecordHistory:
     """Return the history of the record across all of its versions that `user` may see."""
     return RecordHistory(visible_versions(user, kind_of(record), record.pk, timezone.localdate()).values())
 
@@ -55,7 +55,7 @@ def visible_versions(user: User, kind: RecordKind, pk: int, day: date) -> dict[i
     rows = rows.defer(*(f"proposal__{name}" for name in _ON_THE_PROPOSALS_PAGE))
     if "partner" in related:  # the pages show only the partner's name
         rows = rows.defer(*(f"partner__{name}" for name in _ON_THE_PARTNERS_PAGE))
-    rows = rules.permitted(with_present_names(rows, kind, day), user, kind.view_page)
+    rows = rules.permitted(with_current_names(rows, kind, day), user, kind.view_page)
     versions = {version.pk: version for version in rows.order_by()}
     for version in versions.values():
         if version.replaces_id in versions:  # a join would select every column again
@@ -63,7 +63,7 @@ def visible_versions(user: User, kind: RecordKind, pk: int, day: date) -> dict[i
     return versions
 
 
-def identifying(record: RecordVersion) -> dict[str, str]:
+def identifying_values(record: RecordVersion) -> dict[str, str]:
     """Return the values that distinguish the record from others of its activity, keyed by label. Makes no query."""
     return {
         "種類": kind_of(record).label,

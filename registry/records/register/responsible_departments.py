@@ -17,12 +17,14 @@ from registry.records.models import OutOfPurposeUseVersion, RecordVersion
 def holder_on(day: date) -> Func:
     """Return an expression for the pk of the department responsible for the record on `day`."""
     owner = Coalesce(OuterRef("transferred_to"), OuterRef("proposal__department"))
-    return _following("activity", owner, F("proposal__department"), day)
+    return _department_of_activity("activity", owner, F("proposal__department"), day)
 
 
 def provider_on(day: date) -> Func:
     """Return an expression for the pk of an out-of-purpose use's (目的外利用) providing department on `day`."""
-    return _following("providing_activity", OuterRef("providing_department"), F("providing_department"), day)
+    return _department_of_activity(
+        "providing_activity", OuterRef("providing_department"), F("providing_department"), day
+    )
 
 
 def holder_name(day: date) -> Func:
@@ -71,7 +73,7 @@ def _new_provider(record: RecordVersion, day: date) -> str | None:
     return None if name == record.providing_department_name else name
 
 
-def _following(link: str, owner: Coalesce | OuterRef, filer: F, day: date) -> Func:
+def _department_of_activity(link: str, owner: Coalesce | OuterRef, filer: F, day: date) -> Func:
     """Return an expression for the department that has the record's linked activity on `day`.
 
     A record whose department never had the activity stays with the filing department. A future record counts from its

@@ -19,7 +19,7 @@ from registry.records.sheets.kinds import kind_of
 from registry.records.sheets.values import has_change_line
 
 
-def follow_period(change: RecordVersion) -> None:
+def update_period_began(change: RecordVersion) -> None:
     """Set a dated change's `period_began` from the version that it replaces. Does not save.
 
     Call it after the change's date, its company or that version has changed.

@@ -8,7 +8,7 @@ from types import SimpleNamespace as Row
 from django.db.models import QuerySet
 
 
-class Trail:
+class TableHistory:
     """A table's history rows by primary key, oldest first, loaded in one query with the columns `names`."""
 
     def __init__(self, history: QuerySet, *names: str) -> None:

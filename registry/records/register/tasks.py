@@ -83,7 +83,7 @@ class Endings(TaskSource):
         if self.kind is OUTSOURCING:
             return is_renewed
         alike = {name: OuterRef(name) for name in ("valid_to", "activity_name", "partner_name")}
-        contracts = yearly_contracts.candidates(self.day).filter(is_renewed, **alike)
+        contracts = yearly_contracts.renewal_candidates(self.day).filter(is_renewed, **alike)
         return Q(Exists(contracts.filter(outsourcing=OuterRef("linkage__contract"))))
 
     def read(self, rows: QuerySet) -> QuerySet:

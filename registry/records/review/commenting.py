@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from django.forms import BaseForm
 
-from nerima_core.common.field_values import text_in
+from nerima_core.common.field_values import display_text
 from registry.filing.sheets.comment_base import CommentState
 from registry.records.models import Paper, Proposal, ReviewComment
 from registry.records.papers.forms.papers import PaperForm
@@ -22,7 +22,7 @@ def places_of(part: Part) -> list[Place]:
     fields = [field for field in form if not field.is_hidden]
     if isinstance(part, Paper):
         fields = [field for field in fields if field.name.startswith(("title", "text_"))]
-    return [Place(field.name, str(field.label), text_in(field).strip()) for field in fields]
+    return [Place(field.name, str(field.label), display_text(field).strip()) for field in fields]
 
 
 def _editor_form(part: Part) -> BaseForm:

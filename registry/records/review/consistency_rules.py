@@ -16,7 +16,7 @@ from registry.records.consistency_rules import RecordRule
 from registry.records.interview.question_definitions import questions_for
 from registry.records.models import CheckAnswer, RecordVersion
 from registry.records.partners.names import partner_key
-from registry.records.review.checks.procedures import CODE, REASONS, chosen_for
+from registry.records.review.checks.procedures import CODE, REASONS, kinds_required_by_choices
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING, RecordKind
 from registry.records.states import SETTLED, WAITING, Status
 
@@ -71,7 +71,7 @@ class MissingSheets(RecordRule):
         pairs = {(activity, partner_key(name)) for activity, name in filed}
         in_force = ActivityVersion.objects.as_of(day).filter(activity__in=activities)
         versions: dict[int | None, int] = dict(in_force.values_list("activity", "pk"))
-        for row in (one for one in rows if self.called in chosen_for(one)):
+        for row in (one for one in rows if self.called in kinds_required_by_choices(one)):
             partner = str(row.serializable_value("partner_name"))
             if (row.activity_id, partner_key(partner)) in pairs:
                 continue

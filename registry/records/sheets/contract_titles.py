@@ -5,7 +5,7 @@ from registry.records.sheets.kinds import KINDS, OUTSOURCING
 _JOINT = "に係る"
 
 
-def is_suggested(proposal_title: str) -> bool:
+def is_suggested_title(proposal_title: str) -> bool:
     """Return whether the title has the form that `Plan.title` suggests, ending in a list of record kinds."""
     _, joint, ending = proposal_title.rpartition(_JOINT)
     return bool(joint) and set(ending.split("・")) <= {kind.short for kind in KINDS.values()}
@@ -16,6 +16,6 @@ def contract_title(proposal_title: str) -> str:
 
     Any other title is returned unchanged.
     """
-    if is_suggested(proposal_title):
+    if is_suggested_title(proposal_title):
         return f"{proposal_title.rpartition(_JOINT)[0]}{_JOINT}{OUTSOURCING.short}"
     return proposal_title

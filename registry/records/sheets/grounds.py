@@ -9,7 +9,7 @@ from nerima_core.printing.cells import Values
 from registry.records.models import ActGround
 from registry.records.models.grounds import CURRENT_GROUNDS, NEED_LAW, NEED_REASON, MedicalGround
 from registry.records.sheets.council_reference import shows_bracket
-from registry.records.sheets.legal_grounds import open_families, ticked_families
+from registry.records.sheets.legal_grounds import allowed_families, ticked_families
 from registry.records.states import Status
 
 GROUND_PLACES = (
@@ -72,7 +72,7 @@ def _box(ground: TextChoices, is_ticked: bool) -> dict[str, str]:
 
 def _boxes(record: Any, act_grounds: tuple[ActGround, ...]) -> list[TextChoices]:
     """The article of what is ticked: a sheet does not change when its department does. Only a draft asks that."""
-    families = ticked_families(record) or (open_families(record)[:1] if record.status == Status.DRAFT else [])
+    families = ticked_families(record) or (allowed_families(record)[:1] if record.status == Status.DRAFT else [])
     boxes = [ground for family in families for ground in family.grounds] or [*act_grounds]
     # All seven of a clinic's would take the sheet onto a second page.
     return [box for box in boxes if box in record.grounds or not isinstance(box, MedicalGround)] or boxes

@@ -57,11 +57,11 @@ def carried_values(record: RecordVersion, source: RecordVersion) -> dict[str, An
             if value := next((one for one in known if not is_empty(one)), None):
                 values[name] = value
     if "items" in values:
-        values["items"] = said_on(source, record, "items")
+        values["items"] = corresponding_value(source, record, "items")
     return values
 
 
-def said_on(source: RecordVersion, record: RecordVersion, name: str) -> object:
+def corresponding_value(source: RecordVersion, record: RecordVersion, name: str) -> object:
     """Return the value on `source` that corresponds to the field `name` of `record`, or None if it has
     no such field.
     """
@@ -73,7 +73,7 @@ def said_on(source: RecordVersion, record: RecordVersion, name: str) -> object:
     return next((one for one in known if not is_empty(one)), next(iter(known), None))
 
 
-def gaps_for(record: RecordVersion, source: RecordVersion, names: Sequence[str]) -> list[str]:
+def fillable_fields(record: RecordVersion, source: RecordVersion, names: Sequence[str]) -> list[str]:
     """Return the empty fields of `record` that can be filled from one of the fields `names` of `source`."""
     carried = [*_OF_THE_PLAN]
     if getattr(record, "partner_name", "") in ("", getattr(source, "partner_name", "")):

@@ -27,7 +27,7 @@ from registry.records.sheets.data_categories import NUMBER_WORDS, items_of
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, PROVISION, kind_of
 
 
-class Family(NamedTuple):
+class GroundFamily(NamedTuple):
     """The group of legal grounds from one article.
 
     `rule` is the error message shown when another ground is selected.
@@ -39,15 +39,15 @@ class Family(NamedTuple):
 
 
 _ORDINARY = "根拠は、法第69条の中から選択してください。"
-_ASSEMBLY = Family(
+_ASSEMBLY = GroundFamily(
     "議会の根拠",
     (AssemblyGround.RULE,),
     "議会が保有する情報に、法第69条は適用されません（法第2条第11項第2号）。「議会の条例その他の定めによるとき」を選択してください。",
 )
 _BY_BODY = {
     OUT_OF_PURPOSE.code: {
-        Body.ORDINARY: Family("法第69条", OUT_OF_PURPOSE.act_grounds, _ORDINARY),
-        Body.MEDICAL: Family(
+        Body.ORDINARY: GroundFamily("法第69条", OUT_OF_PURPOSE.act_grounds, _ORDINARY),
+        Body.MEDICAL: GroundFamily(
             "病院・診療所の根拠（法第18条）",
             MEDICAL_USE,
             "病院・診療所が保有する情報に、法第69条は適用されません（法第125条第1項）。法第18条の中から選択してください。",
@@ -55,8 +55,8 @@ _BY_BODY = {
         Body.ASSEMBLY: _ASSEMBLY,
     },
     PROVISION.code: {
-        Body.ORDINARY: Family("法第69条", PROVISION.act_grounds, _ORDINARY),
-        Body.MEDICAL: Family(
+        Body.ORDINARY: GroundFamily("法第69条", PROVISION.act_grounds, _ORDINARY),
+        Body.MEDICAL: GroundFamily(
             "病院・診療所の根拠（法第27条）",
             MEDICAL_PROVISION,
             "病院・診療所が保有する情報に、法第69条は適用されません（法第125条第1項）。法第27条の中から選択してください。",
@@ -65,25 +65,25 @@ _BY_BODY = {
     },
 }
 _BY_NUMBER = {
-    OUT_OF_PURPOSE.code: Family(
+    OUT_OF_PURPOSE.code: GroundFamily(
         "特定個人情報の根拠（番号法）",
         (NumberGround.USE,),
         "特定個人情報の目的外利用は、人の生命、身体または財産の保護のために必要な場合に限られます（番号法第30条）。"
         "該当するときは番号法の根拠だけを選択し、該当しないときは特定個人情報を除いてください。",
     ),
-    PROVISION.code: Family(
+    PROVISION.code: GroundFamily(
         "特定個人情報の根拠（番号法）",
         (NumberGround.PROVISION,),
         "特定個人情報は、番号法第19条に該当する場合に限り提供できます。"
         "該当するときは番号法の根拠だけを選択し、該当しないときは特定個人情報を除いてください。",
     ),
 }
-TO_THE_ASSEMBLY = Family(
+TO_THE_ASSEMBLY = GroundFamily(
     "議会が利用するときの根拠（法第69条）",
     PROVISION.act_grounds,
     "議会による利用は、内部での利用ではなく提供に当たります。法第69条第2項第2号ではなく、同項第3号などを選択してください。",
 )
-BETWEEN_ORGANS = Family(
+BETWEEN_ORGANS = GroundFamily(
     "他の実施機関の情報を利用するときの根拠（法第69条）",
     PROVISION.act_grounds,
     "他の実施機関が保有する情報の利用は、内部での利用ではなく提供に当たります。"
@@ -96,7 +96,7 @@ _ENOUGH_ABROAD = {
 }  # fmt: skip
 
 
-def families_of_kind(record: Any) -> list[Family]:
+def families_of_kind(record: Any) -> list[GroundFamily]:
     """Return every group of legal grounds that a record of this kind can have, the ordinary one first.
 
     Makes no query.
@@ -105,12 +105,12 @@ def families_of_kind(record: Any) -> list[Family]:
     return [*_BY_BODY[code].values(), number_family(record)]
 
 
-def number_family(record: Any) -> Family:
+def number_family(record: Any) -> GroundFamily:
     """Return the group of legal grounds that a record of this kind must use for My Number data (特定個人情報)."""
     return _BY_NUMBER[kind_of(record).code]
 
 
-def families_by_body(record: Any) -> list[Family]:
+def families_by_body(record: Any) -> list[GroundFamily]:
     """Return the groups of legal grounds that apply to the type of body that holds the record's data.
 
     For an out-of-purpose use, the holder is the providing department. A clinic that uses the data may also cite
@@ -136,12 +136,12 @@ def is_same_organ(one: Department, other: Department) -> bool:
     return one.lineage[-1] == other.lineage[-1] or organ_name(one) == organ_name(other)
 
 
-def open_families(record: Any) -> list[Family]:
+def allowed_families(record: Any) -> list[GroundFamily]:
     """Return the groups of legal grounds from which `record` must choose."""
     return [number_family(record)] if record.has_number_data else families_by_body(record)
 
 
-def ticked_families(record: Any) -> list[Family]:
+def ticked_families(record: Any) -> list[GroundFamily]:
     """Return the groups of legal grounds in which the record has at least one ground selected. Makes no query."""
     return [family for family in families_of_kind(record) if set(family.grounds) & set(record.grounds)]
 
@@ -160,7 +160,7 @@ def ground_problems(record: Any) -> Iterator[str]:
     elif not record.has_number_data and any(isinstance(ground, NumberGround) for ground in ticked):
         yield "番号法の根拠は、特定個人情報を含むときだけ選択できます。「特定個人情報」の欄か、根拠を改めてください。"
     elif ticked:
-        families = open_families(record)
+        families = allowed_families(record)
         if set(ticked) - {ground for family in families for ground in family.grounds}:
             yield families[0].rule
 

@@ -7,7 +7,7 @@ from registry.records.sheets.kinds import kind_of
 from registry.records.sheets.kinds.base import is_empty
 
 
-def differing(one: RecordVersion, other: RecordVersion, names: Iterable[str]) -> list[str]:
+def differing_fields(one: RecordVersion, other: RecordVersion, names: Iterable[str]) -> list[str]:
     """Return the fields among `names` in which the two records differ."""
     return [name for name in names if one.serializable_value(name) != other.serializable_value(name)]
 
@@ -15,14 +15,14 @@ def differing(one: RecordVersion, other: RecordVersion, names: Iterable[str]) ->
 def are_of_two_activities(one: RecordVersion, other: RecordVersion) -> bool:
     """Return whether both records name an activity, and the activities differ."""
     both = one.activity_name and other.activity_name
-    return bool(both and differing(one, other, ["activity_number", "activity_name"]))
+    return bool(both and differing_fields(one, other, ["activity_number", "activity_name"]))
 
 
 def are_of_one_service(linkage: RecordVersion, contract: RecordVersion) -> bool:
     """Return whether the linkage and the contract name the same partner and activity, and neither is an end record."""
     if linkage.is_end or contract.is_end:
         return False
-    return not differing(linkage, contract, ["partner_name", "activity_name"])
+    return not differing_fields(linkage, contract, ["partner_name", "activity_name"])
 
 
 def shares_counterpart(source: RecordVersion, other: RecordVersion) -> bool:
@@ -32,7 +32,7 @@ def shares_counterpart(source: RecordVersion, other: RecordVersion) -> bool:
     """
     names = kind_of(source).counterpart
     is_open = all(is_empty(other.serializable_value(name)) for name in names)
-    return not differing(source, other, names) or (is_open and are_of_two_activities(source, other))
+    return not differing_fields(source, other, names) or (is_open and are_of_two_activities(source, other))
 
 
 def number_of(record: RecordVersion, records: Sequence[RecordVersion]) -> int:

@@ -8,7 +8,7 @@ from nerima_core.common.row_fields import date_in
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.printing.cells import Filler, Values
 from registry.records.contracts.subcontract_consents import copied_consents
-from registry.records.interview.question_definitions import in_cell
+from registry.records.interview.question_definitions import answers_in_cell
 from registry.records.models import (
     LinkageVersion,
     OutOfPurposeUseVersion,
@@ -153,7 +153,7 @@ def _period(record: WithPeriod) -> dict[str, str]:
 
 def _subcontracts(record: OutsourcingVersion) -> SubcontractsCell:
     copied = copied_consents(record)
-    lines = [(in_cell(record, "subcontracts"), "")]
+    lines = [(answers_in_cell(record, "subcontracts"), "")]
     for number, row in enumerate(record.subcontracts, start=1):
         words = [column.shown(row) for column in SUBCONTRACTS if not column.is_date]
         day = on_paper(date_in(row, "permitted_on"))
@@ -165,7 +165,7 @@ def _subcontracts(record: OutsourcingVersion) -> SubcontractsCell:
 
 def _media(record: OutsourcingVersion) -> str:
     """What was typed, then what was chosen and is not among it."""
-    chosen = [one for one in in_cell(record, "media").split("、") if one not in record.media.split("、")]
+    chosen = [one for one in answers_in_cell(record, "media").split("、") if one not in record.media.split("、")]
     return "、".join(filter(None, (record.media, *chosen)))
 
 
@@ -175,7 +175,7 @@ def _contract(record: OutsourcingVersion) -> str:
     parts = [
         ("種類", record.get_arrangement_display()),
         ("契約番号", record.contract_number),
-        ("契約期間", "　".join(filter(None, (in_cell(record, "contract"), term)))),
+        ("契約期間", "　".join(filter(None, (answers_in_cell(record, "contract"), term)))),
         ("契約の更新", record.get_contract_renewal_display()),
         ("契約方法", record.contract_method),
         ("特記事項の締結", on_paper(record.clauses_signed_on)),

@@ -6,7 +6,7 @@ from datetime import date
 from django.db.models import Exists, OuterRef, QuerySet, Subquery
 
 from nerima_core.common.wareki import format_date
-from registry.activities.consistency.rules import Inconsistency, lasts, register
+from registry.activities.consistency.rules import Inconsistency, is_in_force_on_or_after, register
 from registry.records.consistency_rules import RecordRule
 from registry.records.models import SheetStatus, SurveyRow
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, PROVISION, RecordKind
@@ -25,7 +25,7 @@ class AnsweredEnds(RecordRule):
         self.code, self.audited_in = f"survey-end-{kind.code}", audited_in
 
     def may_apply(self, row: SurveyedVersion, day: date) -> bool:
-        return lasts(row, day)
+        return is_in_force_on_or_after(row, day)
 
     def rows(self, day: date) -> QuerySet:
         rows: QuerySet = self.model.objects.as_of(day).filter(Exists(self._answers()), self.not_ended(day))
@@ -41,7 +41,7 @@ class AnsweredEnds(RecordRule):
             if row.last_day and row.last_day <= last:
                 continue
             words = f"状況調査で終了日を{format_date(last)}と回答していますが、記録票は終了していません。"
-            misfit = self.offer_change(Inconsistency(self, row, words, [last], last + DAY), ends_on=last)
+            misfit = self.add_change_remedies(Inconsistency(self, row, words, [last], last + DAY), ends_on=last)
             misfit.is_inherited = False  # The answer was given in this system, even if its date precedes the migration.
             yield misfit
 

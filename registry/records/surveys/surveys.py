@@ -24,7 +24,7 @@ from registry.records.models import (
     SurveySheet,
 )
 from registry.records.models.grounds import MedicalGround
-from registry.records.partners.periods import Sheet, periods_in
+from registry.records.partners.periods import Sheet, group_into_periods
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, PROVISION, kind_of
 
 # The kinds that the survey asks about, each with the row's foreign key to its identity.
@@ -71,7 +71,7 @@ def _counterpart(versions: list[SurveyedVersion]) -> str:
     """The year's persons are given once, so one row names each recipient with its days."""
     version = versions[-1]
     if isinstance(version, ProvisionVersion):
-        periods = periods_in(cast(list[Sheet], versions))
+        periods = group_into_periods(cast(list[Sheet], versions))
         labels = "、".join(period.label for period in periods)
         return Truncator(labels).chars(_COUNTERPART_LENGTH) if len(periods) > 1 else version.partner_name
     return "　".join(filter(None, (version.providing_department_name, version.providing_activity_name)))

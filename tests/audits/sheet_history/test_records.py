@@ -26,7 +26,7 @@ from registry.records.filings.services import reply_to_comment
 from registry.records.interview.cells import cell_of
 from registry.records.proposals.services import drafting, settling, steps
 from registry.records.register.services import amending
-from registry.records.register.services.reversals import filled_in, undo_contract
+from registry.records.register.services.reversals import undo_contract, undoable_fields
 from registry.records.review.services.comments import Place, comment_on_proposal
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE
 from registry.records.states import Route
@@ -285,9 +285,9 @@ def test_a_number_typed_in_may_is_not_part_of_januarys_renewal(ward, travel):
     )
     year = (date(2027, 4, 1), date(2028, 3, 31))
     marks = {
-        same.pk: renewals.Mark("renew", "", *year),
-        grown.pk: renewals.Mark("change", "", *year, "項目の追加"),
-        ended.pk: renewals.Mark("end"),
+        same.pk: renewals.RenewalInput("renew", "", *year),
+        grown.pk: renewals.RenewalInput("change", "", *year, "項目の追加"),
+        ended.pk: renewals.RenewalInput("end"),
     }
     batch = renewals.renew_contracts(ward.department, marks=marks, lock=0, actor=ward.clerk)
     edit(grown.replaced_by.get(), ward.clerk, items="氏名、電話番号")
@@ -316,7 +316,7 @@ def test_a_number_typed_in_may_is_not_part_of_januarys_renewal(ward, travel):
     assert "終了する" in end
     assert end.endswith("承認 収納課 承認者 R9.1.13")
 
-    undo_contract(renewed, names=filled_in(renewed, "undo_contract"), reason="別の契約の番号", actor=ward.clerk)
+    undo_contract(renewed, names=undoable_fields(renewed, "undo_contract"), reason="別の契約の番号", actor=ward.clerk)
     page = history_of(renewed, ward.auditor)
     assert page.credit("contract") == ("年度更新", "承認者")
     assert page.step("取消し").removed == ["五月番号"]
@@ -325,7 +325,7 @@ def test_a_number_typed_in_may_is_not_part_of_januarys_renewal(ward, travel):
 def test_a_late_entry_on_the_version_before_names_that_version(ward, travel):
     travel(date(2027, 1, 12))
     former = contracts.contract(ward.department, "封入", date(2027, 3, 31), end=parse_date_input("R9.3.31"))
-    marks = {former.pk: renewals.Mark("renew", "", date(2027, 4, 1), date(2028, 3, 31))}
+    marks = {former.pk: renewals.RenewalInput("renew", "", date(2027, 4, 1), date(2028, 3, 31))}
     batch = renewals.renew_contracts(ward.department, marks=marks, lock=0, actor=ward.clerk)
     approve_as_shown(renewals.request_renewal(batch, actor=ward.clerk), actor=ward.head)
     travel(date(2027, 4, 9))

@@ -10,7 +10,7 @@ import pytest
 from nerima_core.common.tables import limits
 from nerima_core.common.tables.budget import Budget, OverBudget
 from nerima_core.common.tables.datatypes import TableError
-from nerima_core.common.tables.reader import is_short, read_book
+from nerima_core.common.tables.reader import is_quick_to_read, read_book
 from tests.common.tables.books import MAIN, docx, docx_row, ods, ods_row, repacked, xls, xlsx, xlsx_row
 from tests.exported import read_table
 
@@ -134,6 +134,6 @@ def test_a_loop_in_the_container_of_an_xls_ends():
 
 def test_files_are_short_by_what_they_hold_together():
     some = ("a.ods", ods(ods_row("1", times=600)))
-    assert is_short([some])
-    assert not is_short([some, some])
-    assert is_short([("a.ods", ods(ods_row("1", times=65_535)))])  # its refusal needs no job
+    assert is_quick_to_read([some])
+    assert not is_quick_to_read([some, some])
+    assert is_quick_to_read([("a.ods", ods(ods_row("1", times=65_535)))])  # its refusal needs no job

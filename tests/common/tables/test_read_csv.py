@@ -2,7 +2,7 @@
 
 import pytest
 
-from nerima_core.common.tables.cp932 import odd_characters
+from nerima_core.common.tables.cp932 import private_use_warnings
 from nerima_core.common.tables.datatypes import TableError
 from nerima_core.common.tables.reader import read_book
 from tests.exported import Row, read_table
@@ -59,14 +59,14 @@ def test_what_looks_like_a_formula_is_a_text(formula):
 def test_private_characters_are_kept_and_named():
     table = read_table("a.csv", "番号,氏名\n1,\ue000田\n2,山田\n".encode("cp932"))
     assert table.rows[0].cells == ["1", "\ue000田"]
-    assert odd_characters(table.columns, table.rows) == [
+    assert private_use_warnings(table.columns, table.rows) == [
         "2行目「氏名」に外字（U+E000）があります。そのまま取り込みます。"
     ]
 
 
 def test_many_private_characters_are_counted():
     table = read_table("a.csv", ("氏名\n" + "\ue000\n" * 60).encode())
-    warnings = odd_characters(table.columns, table.rows)
+    warnings = private_use_warnings(table.columns, table.rows)
     assert len(warnings) == 51
     assert warnings[-1] == "外字はほかに10か所あります。"
 

@@ -5,7 +5,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from nerima_core.common.tables.cp932 import GETA, cp932_form, in_cp932, same_text
-from nerima_core.common.tables.formula_escaping import guard, guard_typed, unguard
+from nerima_core.common.tables.formula_escaping import escape_formula, escape_string_cell, unescape_formula
 from nerima_core.common.tables.writer import csv_bytes, xlsx_bytes
 from tests.exported import read_table
 
@@ -74,8 +74,8 @@ def test_the_form_of_cp932_is_its_own_form(text):
 
 @given(text=_TEXTS)
 def test_a_guard_is_taken_off_again(text):
-    assert unguard(guard(text)) == text
-    assert unguard(guard_typed(text)) == text
+    assert unescape_formula(escape_formula(text)) == text
+    assert unescape_formula(escape_string_cell(text)) == text
 
 
 @pytest.mark.parametrize(

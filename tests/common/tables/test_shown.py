@@ -7,7 +7,7 @@ import pytest
 from openpyxl.utils.datetime import WINDOWS_EPOCH, to_excel
 
 from nerima_core.common.tables.datatypes import TableError
-from nerima_core.common.tables.number_formats import BUILT_IN, is_unread, shown_number, shown_text
+from nerima_core.common.tables.number_formats import BUILT_IN, is_unsupported_format, shown_number, shown_text
 from nerima_core.common.tables.reader import read_book
 from nerima_core.common.tables.sheets import Merge, NonCellContent
 from nerima_core.common.tables.sheets import NonCellKind as Kind
@@ -68,7 +68,7 @@ def cells(sheet):
 )
 def test_a_number_is_what_its_format_shows(value, code, shown):
     assert shown_number(value, code, WINDOWS_EPOCH) == shown
-    assert not is_unread(code)
+    assert not is_unsupported_format(code)
 
 
 @pytest.mark.parametrize("code", ["bbbb", 'm/d"に発覚、"h:mm"に回収"', '# ?/?"人分"', 'd"日間"'])

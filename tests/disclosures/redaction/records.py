@@ -10,7 +10,7 @@ from PIL import Image, ImageChops
 from disclosures.decisions.services.documents import Found
 from disclosures.decisions.services.referring import answer_referral
 from disclosures.models import Document, MarkState
-from disclosures.redaction.copy_status import BURN, READ, Draft
+from disclosures.redaction.copy_status import BURN, READ, RedactionState
 from disclosures.redaction.marks import marks_of
 from disclosures.redaction.services import copies, marks
 from disclosures.redaction.services.originals import attach_original
@@ -73,7 +73,7 @@ def fresh(document):
 
 def draft(document):
     """The same of its copy."""
-    return Draft(fresh(document))
+    return RedactionState(fresh(document))
 
 
 def at(document, place):

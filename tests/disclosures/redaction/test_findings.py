@@ -194,7 +194,7 @@ def test_dark_cells_make_a_copy_in_every_tone_and_one_bit_is_flagged(built):
     document = handed_in(built, "2-coloured-cells")
     assert found(document) == []
     copy = draft(document).copy
-    assert fit_copy("写し.pdf", issued_pdfs.unsealed(copy.file), 100).digest == copy.digest
+    assert fit_copy("写し.pdf", issued_pdfs.decrypted_content(copy.file), 100).digest == copy.digest
     for tone in ("grey", "mono"):
         marks.edit_original_page(document, **at(document, 1), values={"tone": tone}, actor=SYSTEM)
         submitted(document, built[2])

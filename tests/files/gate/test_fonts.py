@@ -12,7 +12,7 @@ from fontTools.pens.ttGlyphPen import TTGlyphPen
 from fontTools.ttLib import TTFont
 from pikepdf import Dictionary, Name
 
-from nerima_core.files.gate.findings import LEFT_IN_FONT, picture_pages
+from nerima_core.files.gate.findings import LEFT_IN_FONT, pages_to_rasterize
 from tests.files.gate.test_pdfs import examined
 from tests.files.gate.uploads import outside, pictures
 from tests.printing.papers import text_of
@@ -71,7 +71,7 @@ def test_the_letters_of_deleted_words_do_not_go_out_in_a_font():
         extract.save(output := BytesIO())
     assert held_by_fonts(output.getvalue())[0] > set(SECOND_PAGE)
     result = examined(output.getvalue())
-    assert (result.findings, picture_pages(result.findings)) == ([LEFT_IN_FONT], [])
+    assert (result.findings, pages_to_rasterize(result.findings)) == ([LEFT_IN_FONT], [])
     assert held_by_fonts(result.copy) == (set(SECOND_PAGE), len(set(SECOND_PAGE)))
 
 
@@ -100,7 +100,7 @@ def of_another_format(opened, font):
 )
 def test_another_page_becomes_a_picture_where_its_glyphs_would_spell_the_name(change, numbers, text):
     result = examined(changed(change))
-    assert (picture_pages(result.findings), text_of(result.copy).split()) == (numbers, text)
+    assert (pages_to_rasterize(result.findings), text_of(result.copy).split()) == (numbers, text)
     assert held_by_fonts(result.copy)[0].isdisjoint("見本太郎")
 
 
@@ -169,7 +169,7 @@ def fonts_of(copy):
 @pytest.mark.parametrize("kind", ["CFF", "Type3", "own encoding"])
 def test_a_page_whose_font_cannot_be_trimmed_becomes_a_picture(kind):
     result = examined(with_covered_name(kind))
-    assert picture_pages(result.findings) == [1, 2]
+    assert pages_to_rasterize(result.findings) == [1, 2]
     with pikepdf.open(BytesIO(result.copy)) as copy:
         assert fonts_of(copy) == []
 

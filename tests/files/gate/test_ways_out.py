@@ -172,7 +172,7 @@ def test_a_person_can_hold_a_copy_back_and_release_it(meeting, office):
 def test_the_pages_that_became_pictures_are_named_as_ranges():
     findings = [{"kind": "covered", "what": "", "page": page} for page in (1, 3, 3, 4, 5)]
     inspection = FileInspection(findings=[*findings, {"kind": "undrawn", "what": "", "page": 2}])
-    assert FlaggedFile(StoredFile(), inspection).copy_words == "1、3～5ページ目を画像にした写し"
+    assert FlaggedFile(StoredFile(), inspection).copy_description == "1、3～5ページ目を画像にした写し"
 
 
 def test_a_clean_pdf_that_may_not_be_edited_needs_no_further_step(meeting, office):

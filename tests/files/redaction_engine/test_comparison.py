@@ -99,7 +99,7 @@ TICK = FIELD | {"FT": Name.Btn, "V": Name.Yes}
 def test_what_is_not_drawn_is_told_with_its_text_and_place(change, told):
     faults = compared(changed(pdf(), change)).faults
     assert [(kind, text) for kind, _, text in faults] == told
-    assert all(box.meets(Box(*PLACE)) for _, box, _ in faults)
+    assert all(box.overlaps_box(Box(*PLACE)) for _, box, _ in faults)
 
 
 def test_a_tick_is_told_where_its_font_is_missing_and_not_where_it_is_drawn():

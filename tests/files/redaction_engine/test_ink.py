@@ -13,7 +13,7 @@ from nerima_core.files.redaction_engine.characters import PageText
 from nerima_core.files.redaction_engine.geometry import Box, bounding_box
 from nerima_core.files.redaction_engine.layout import Layout
 from nerima_core.files.redaction_engine.page_reader import read_pages
-from nerima_core.files.redaction_engine.suggestions import Known, SuggestionKind, suggest
+from nerima_core.files.redaction_engine.suggestions import KnownParties, SuggestionKind, suggest
 from tests.files.redaction_engine.pages import drawn, occurrences, pdf, read, saved
 
 SEAL = (
@@ -89,7 +89,7 @@ def test_a_large_heading_that_was_read_is_no_seal():
 def test_unread_ink_is_stored_and_suggested_and_an_older_reading_has_none():
     page = replace(read("確認書", how="ocr"), unread=[SEAL_BOX])
     stored = json.loads(json.dumps(page.to_json()))
-    assert [(one.kind, one.boxes) for one in suggest([PageText.from_json(stored)], Known())] == [
+    assert [(one.kind, one.boxes) for one in suggest([PageText.from_json(stored)], KnownParties())] == [
         (SuggestionKind.INK, [SEAL_BOX])
     ]
     del stored["unread"]
@@ -133,7 +133,7 @@ def test_a_line_that_the_detector_misses_is_read_again_or_else_suggested_as_ink(
 
     (typed,), page = read_pages(content, [1]), apart(read_without_first_line, 300)
     name = occurrences(typed, "見本花子")[0].boxes[0].grown(-1.5)
-    there = [one.kind for one in suggest([page], Known()) if holds(one.boxes[0], name)]
+    there = [one.kind for one in suggest([page], KnownParties()) if holds(one.boxes[0], name)]
     assert there == [SuggestionKind.NAME if is_found_again else SuggestionKind.INK]
 
 

@@ -128,6 +128,6 @@ def test_a_page_that_is_not_there_is_refused():
 
 def test_work_beyond_the_limits_of_time_and_memory_is_refused():
     with pytest.raises(originals.TooSlow):
-        list(originals.from_source(pdf(), lambda source: iter([time.sleep(30)]), count=1, seconds=1))
+        list(originals.run_on_original(pdf(), lambda source: iter([time.sleep(30)]), count=1, seconds=1))
     with pytest.raises(FileRefused, match="多すぎる"):
-        list(originals.from_source(pdf(), lambda source: iter([bytes(4 * 1024**3)]), count=1))
+        list(originals.run_on_original(pdf(), lambda source: iter([bytes(4 * 1024**3)]), count=1))

@@ -16,7 +16,7 @@ from PIL import Image, ImageDraw
 from nerima_core.files.redaction_engine import page_reader
 from nerima_core.files.redaction_engine.characters import PageText
 from nerima_core.files.redaction_engine.page_reader import read_pages
-from nerima_core.files.redaction_engine.suggestions import Known, suggest
+from nerima_core.files.redaction_engine.suggestions import KnownParties, suggest
 from tests.files.redaction_engine.pages import changed, drawn, occurrences, pdf, read, saved, text_in
 from tests.setup.ports import NO_NETWORK
 
@@ -94,7 +94,7 @@ def test_the_rules_of_a_narrow_table_keep_its_cells_apart():
     body = "".join(f"<tr>{''.join(map(cell.format, row))}</tr>" for row in [("氏名", "連絡先"), *rows])
     (page,) = read_pages(pdf(f'<table style="border-collapse: collapse; width: 100pt">{body}</table>'), [1])
     assert page.how == "text"
-    found = {one.text for one in suggest([page], Known())}
+    found = {one.text for one in suggest([page], KnownParties())}
     assert found == {"見本花子", "見本太郎", "090-0123-4567", "080-0765-4321"}
 
 
@@ -118,7 +118,7 @@ def test_the_ocr_reads_scans_in_every_position_and_beside_text():
     (beside,), (layered,) = read_pages(mixed(), [1]), read_pages(with_poor_layer(), [1])
     for page in [*pages, beside, layered]:
         assert page.how == "ocr"
-        assert [one.text for one in suggest([page], Known())] == ["見本花子", "090-0123-4567"]
+        assert [one.text for one in suggest([page], KnownParties())] == ["見本花子", "090-0123-4567"]
     assert (words(beside).count("別紙"), words(layered).count("別紙"), blank.how) == (1, 0, "ocr")
     assert text_in(typed, occurrences(pages[0], "090-0123-4567")[0].boxes) == "090-0123-4567"
 

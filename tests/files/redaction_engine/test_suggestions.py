@@ -9,10 +9,10 @@ from django.core.management import CommandError, call_command
 
 from nerima_core.files.redaction_engine import lexicon
 from nerima_core.files.redaction_engine.page_reader import read_pages
-from nerima_core.files.redaction_engine.suggestions import DOUBTS, Known, suggest
+from nerima_core.files.redaction_engine.suggestions import UNLIKELY_NOTES, KnownParties, suggest
 from tests.files.redaction_engine.pages import given, pdf, read
 
-KNOWN = Known(
+KNOWN = KnownParties(
     requester=["見本　一郎", "ミホン　イチロウ", "練馬区桜台9丁目8番7号", "090-0111-2222"],
     staff=["佐藤　恵", "03-0993-1111", "city.example.jp"],
     third_parties=["架空　真"],
@@ -115,11 +115,11 @@ def test_a_name_from_one_page_is_found_on_the_others():
     ],
 )
 def test_a_place_without_a_number_and_part_of_a_title_are_suggested_as_doubtful(sentence, doubts):
-    assert [one.note in DOUBTS for one in suggest([read(sentence)], Known())] == doubts
+    assert [one.note in UNLIKELY_NOTES for one in suggest([read(sentence)], KnownParties())] == doubts
 
 
 def test_a_labelled_number_is_no_telephone_number():
-    assert [one.kind for one in suggest([read("宛名番号　0312345678")], Known())] == ["number"]
+    assert [one.kind for one in suggest([read("宛名番号　0312345678")], KnownParties())] == ["number"]
 
 
 @pytest.mark.parametrize(
@@ -132,11 +132,11 @@ def test_a_labelled_number_is_no_telephone_number():
     ],
 )
 def test_a_date_of_birth_or_a_number_in_the_requesters_own_entry_is_doubtful(lines, doubts):
-    assert [one.note in DOUBTS for one in suggest([read(*lines)], KNOWN)] == doubts
+    assert [one.note in UNLIKELY_NOTES for one in suggest([read(*lines)], KNOWN)] == doubts
 
 
 def test_the_given_leaflet_has_no_suggestion():
-    assert suggest(list(read_pages(given("plain-words-a"), [1])), Known()) == []
+    assert suggest(list(read_pages(given("plain-words-a"), [1])), KnownParties()) == []
 
 
 def test_the_command_prints_boxes_by_file_and_refuses_what_it_cannot_read(tmp_path):

@@ -6,8 +6,8 @@ import pytest
 
 from nerima_core.files.redaction_engine.layout import Layout
 from nerima_core.files.redaction_engine.page_reader import read_pages
-from nerima_core.files.redaction_engine.suggestions import Known, suggest
-from nerima_core.files.redaction_engine.word_search import near_matches, readings, spoken, word_at
+from nerima_core.files.redaction_engine.suggestions import KnownParties, suggest
+from nerima_core.files.redaction_engine.word_search import matching_readings, near_matches, readings, word_at
 from tests.files.redaction_engine.pages import given, occurrences, pdf, read, text_in
 
 UPRIGHT = '<div style="position: absolute; top: {}pt; left: {}pt; line-height: {}; font-size: {}pt">{}</div>'
@@ -30,7 +30,7 @@ def ruby(word, kana):
 
 
 def hidden(page):
-    return [(one.text, text_in(page, one.boxes)) for one in suggest([page], Known())]
+    return [(one.text, text_in(page, one.boxes)) for one in suggest([page], KnownParties())]
 
 
 def read_as(page, word):
@@ -177,7 +177,7 @@ def test_a_reading_is_found_in_any_kana_and_a_short_one_only_as_a_word(line, rea
 
 def test_a_reading_is_suggested_away_from_its_name():
     pages = [read("見本沢千鶴（ミホンザワチヅル）さんが来た。"), read("表札にみほんざわちづるとある。")]
-    assert [one.text for one in suggest(pages, Known()) if one.page] == ["みほんざわちづる"]
+    assert [one.text for one in suggest(pages, KnownParties()) if one.page] == ["みほんざわちづる"]
 
 
 def test_a_name_ends_before_its_bracket_and_a_label_is_no_name():
@@ -198,12 +198,12 @@ def test_a_name_ends_before_its_bracket_and_a_label_is_no_name():
 )
 def test_a_reading_that_stands_by_no_name_is_known_by_its_sound(line, word, found):
     page = read(line)
-    assert [hit.text for kana in spoken(Layout(page), [word]) for hit in occurrences(page, kana)] == found
+    assert [hit.text for kana in matching_readings(Layout(page), [word]) for hit in occurrences(page, kana)] == found
 
 
 def test_the_sound_of_a_name_or_of_its_surname_is_suggested():
     pages = [read("見本橋誠さんが来た。"), read("電話では「みほんばし」と言った。", "宛名はミホンバシマコトとした。")]
-    assert [one.text for one in suggest(pages, Known())] == ["見本橋誠", "みほんばし", "ミホンバシマコト"]
+    assert [one.text for one in suggest(pages, KnownParties())] == ["見本橋誠", "みほんばし", "ミホンバシマコト"]
 
 
 @pytest.mark.parametrize(

@@ -6,7 +6,7 @@ from hypothesis import strategies as st
 
 from nerima_core.printing.prose.parser import BlockKind, read, words
 from nerima_core.printing.prose.paste_cleanup import BAR, clean
-from nerima_core.printing.prose.typesetting import pieces
+from nerima_core.printing.prose.typesetting import typeset_blocks
 
 ALPHABET = "区氏名、。 　\t\n\r\v｜|(（1１)）.．ア・•※【】＜＞①<b>&\u00a0\u200b\uf0b7o"
 
@@ -67,13 +67,13 @@ def test_a_row_without_its_first_cell_goes_on_in_the_row_above():
 
 def test_marks_fall_into_the_blocks_where_they_belong():
     old = "【送信】\n氏名、住所\n(1) 鍵を掛ける。"
-    found = pieces("【送信】\n氏名、住所、性別\n(1) 鍵を掛ける。\n(2) ログを取る。", old)
+    found = typeset_blocks("【送信】\n氏名、住所、性別\n(1) 鍵を掛ける。\n(2) ログを取る。", old)
     marked = [[run.text for run in piece.runs if run.changed] for piece in found]
     assert marked == [[], ["性別"], [], ["ログを取る。"]]
 
 
 def test_markup_in_a_text_is_text():
-    (piece,) = pieces("<script>alert(1)</script>")
+    (piece,) = typeset_blocks("<script>alert(1)</script>")
     assert piece.html == "&lt;script&gt;alert(1)&lt;/script&gt;"
 
 
@@ -87,13 +87,13 @@ def test_what_is_typed_is_what_prints(text):
     text = clean(text)
     blocks = [(block.kind.value, words(text, block.span)) for block in read(text)]
     typed = [sorted(line.replace("\n", "").replace(BAR, "")) if kind == "table" else line for kind, line in blocks]
-    assert _printed(pieces(text)) == typed
+    assert _printed(typeset_blocks(text)) == typed
 
 
 @given(st.text(ALPHABET, max_size=60), st.text(ALPHABET, max_size=60))
 def test_marks_change_no_word(text, baseline):
     text = clean(text)
-    assert _printed(pieces(text, clean(baseline))) == _printed(pieces(text))
+    assert _printed(typeset_blocks(text, clean(baseline))) == _printed(typeset_blocks(text))
 
 
 @given(st.text(ALPHABET, max_size=60))

@@ -33,7 +33,7 @@ def renew(department, choice, day, *, actor):
     due, batch = yearly_contracts.contracts_of(department, day), yearly_contracts.open_batch(department, day)
     longer = timedelta(days=choice == "change")  # a 変更 must change something
     terms = {one.record.pk: one.next_period for one in due}
-    marks = {pk: renewals.Mark(choice, "", first, last + longer, REASON) for pk, (first, last) in terms.items()}
+    marks = {pk: renewals.RenewalInput(choice, "", first, last + longer, REASON) for pk, (first, last) in terms.items()}
     batch = renewals.renew_contracts(department, marks=marks, lock=batch.lock if batch else 0, actor=actor)
     return renewals.submit_renewal(batch, actor=actor)
 

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 
 from councils.models import BlockKind, MeetingStatus, MinutesStatus, Result
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 from registry.records.states import UNDECIDED, Route, Status
 from tests.records.machine import (  # noqa: F401
     company_steps,
@@ -27,8 +27,8 @@ from tests.records.machine.ward import TODAY
 STATES = {
     "proposals": ("status", Status, UNDECIDED),
     "outcomes": ("result", Result, ()),
-    "activities": ("status", ActivityStatus, UNDECIDED),
-    "files": ("status", ActivityStatus, UNDECIDED),
+    "activities": ("status", FilingStatus, UNDECIDED),
+    "files": ("status", FilingStatus, UNDECIDED),
     "meetings": ("status", MeetingStatus, AHEAD),
     "minutes": ("status", MinutesStatus, (MinutesStatus.DRAFT, MinutesStatus.CHECKING)),
 }

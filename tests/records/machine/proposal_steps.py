@@ -351,7 +351,9 @@ def record_contract(ward, record):
 
 @step("outsourcings", when=lambda rows, one: one.contract_to or one.return_certificate_on, after=["record_contract"])
 def undo_contract(ward, record):
-    return partial(reversals.undo_contract, record, names=reversals.filled_in(record, "undo_contract"), reason=REASON)
+    return partial(
+        reversals.undo_contract, record, names=reversals.undoable_fields(record, "undo_contract"), reason=REASON
+    )
 
 
 @step(

@@ -16,7 +16,7 @@ from registry.file_register.services.corrections import FILES, correct_personal_
 from registry.file_register.services.steps import abolish_personal_file, register_personal_file, revise_personal_file
 from registry.filing.procedure import transitions
 from registry.filing.procedure.corrections import correct_abolition, correct_day, undo_abolition, undo_registration
-from registry.filing.states import UNDECIDED, ActivityStatus
+from registry.filing.states import UNDECIDED, FilingStatus
 from tests.file_register.factories import VALUES as FILE
 from tests.records.machine.steps import REASON, by, plain, result, step
 from tests.records.machine.ward import TODAY
@@ -203,7 +203,7 @@ def revise_together(ward, file):
 
 @step("activities", action="submit_activity", after=["create_activity", "file_together"])
 def ask_head(ward, draft):
-    return partial(transitions.submit, draft, to=ActivityStatus.AWAITING_HEAD)
+    return partial(transitions.submit, draft, to=FilingStatus.AWAITING_HEAD)
 
 
 @step("activities", weight=4, after=["ask_head"])

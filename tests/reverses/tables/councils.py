@@ -270,7 +270,7 @@ def followup_answered(w):
 
 
 def bring_answer(w):
-    (matter,) = matters.waiting(DAY)
+    (matter,) = matters.pending_matters(DAY)
     return bring_matter(Meeting.objects.get(held_on=NEXT_DAY), matter=matter, actor=w.secretary)
 
 

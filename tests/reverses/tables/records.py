@@ -113,7 +113,7 @@ RECORDS = [
         outsourcing,
         lambda w: completion.complete_record(w.record, values={"items": "氏名"}, lock=w.record.lock, actor=w.clerk),
         lambda w: reversals.undo_completion(
-            w.record, names=reversals.filled_in(w.record, "undo_completion"), reason=REASON, actor=w.clerk
+            w.record, names=reversals.undoable_fields(w.record, "undo_completion"), reason=REASON, actor=w.clerk
         ),
     ),
     Pair(
@@ -123,7 +123,7 @@ RECORDS = [
             w.record, values={"contract_to": parse_date_input("R8.2.28")}, lock=w.record.lock, actor=w.clerk
         ),
         lambda w: reversals.undo_contract(
-            w.record, names=reversals.filled_in(w.record, "undo_contract"), reason=REASON, actor=w.clerk
+            w.record, names=reversals.undoable_fields(w.record, "undo_contract"), reason=REASON, actor=w.clerk
         ),
     ),
     Pair(
@@ -201,7 +201,8 @@ def contract_due(w):
 
 def mark(w, actor=None):
     marks = {
-        one.record.pk: renewals.Mark("renew", "新第1号", *one.next_period) for one in contracts_of(w.department, DAY)
+        one.record.pk: renewals.RenewalInput("renew", "新第1号", *one.next_period)
+        for one in contracts_of(w.department, DAY)
     }
     lock = getattr(open_batch(w.department, DAY), "lock", 0)
     w.batch = renewals.renew_contracts(w.department, marks=marks, lock=lock, actor=actor or w.clerk)

@@ -30,7 +30,7 @@ from registry.file_register.services.steps import (
 from registry.filing.procedure import transitions
 from registry.filing.procedure.corrections import undo_abolition, undo_registration
 from registry.filing.procedure.withdrawals import undo_withdrawal
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 from registry.records.sheets.kinds import OUTSOURCING
 from tests.file_register.factories import VALUES as FILE
 from tests.file_register.factories import counted, policy, published, registered_file
@@ -213,12 +213,12 @@ def head_pairs(model, create, approve, request, registered):
 
     @start(on=DAY)
     def awaiting_head(w):
-        w.version = transitions.submit(create(w), actor=w.clerk, to=ActivityStatus.AWAITING_HEAD)
+        w.version = transitions.submit(create(w), actor=w.clerk, to=FilingStatus.AWAITING_HEAD)
 
     def send_back(w):
         """The office's return leads to the draft, from which the clerk asks again."""
         transitions.send_back(w.version, reason=REASON, actor=w.office)
-        transitions.submit(w.version, actor=w.clerk, to=ActivityStatus.AWAITING_HEAD)
+        transitions.submit(w.version, actor=w.clerk, to=FilingStatus.AWAITING_HEAD)
 
     return [
         Pair(approve, awaiting_head, lambda w: transitions.approve(w.version, actor=w.head), send_back),

@@ -30,7 +30,7 @@ class Command(migrate.Command):
 
     def handle(self, *args: Any, **options: Any) -> None:
         """Wait until no other process is migrating this database, then apply the missing migrations."""
-        with _alone(connections[options["database"]]):
+        with _migration_lock(connections[options["database"]]):
             if not any(options[name] for name in _SPECIAL_RUNS):
                 created = create_initial_schema(connections[options["database"]])
                 if created and options["verbosity"]:
@@ -56,7 +56,7 @@ class Command(migrate.Command):
                 self._progress(f"{number}/{len(self._plan)} {migration}")
 
 
-def _alone(database: BaseDatabaseWrapper) -> AbstractContextManager[None]:
+def _migration_lock(database: BaseDatabaseWrapper) -> AbstractContextManager[None]:
     if database.vendor == "postgresql":
         return advisory_lock(database, _LOCK)
     return file_lock(Path(database.settings_dict["NAME"]).parent)

@@ -23,7 +23,7 @@ from nerima_core.exchange.importing import report, saved_mappings, unresolved_ce
 from nerima_core.exchange.importing.column_mapping import Headings
 from nerima_core.exchange.importing.operations import Operation, OperationKind, Range
 from nerima_core.exchange.importing.workbook_reader import ParsedImport
-from nerima_core.exchange.options import TAKEABLE, Options
+from nerima_core.exchange.options import OVERRIDABLE_EXCLUSIONS, Options
 from nerima_core.exchange.questions import Question
 from nerima_core.exchange.registers import Register
 from nerima_core.exchange.resources import Checked, RegisterResource
@@ -55,7 +55,12 @@ class Command(ProjectCommand):
         add("--set", action="append", metavar="見出し=値", help="ファイルにない列の値を、全行に設定する")
         add("--map", action="append", metavar="ファイルの見出し=見出し", help="列の取込先。右を空にすると取り込まない")
         add("--match", action="append", metavar="見出し:ファイルの値=値", help="台帳にない値を読み替える")
-        add("--take", action="append", choices=[why.value for why in TAKEABLE], help="除外された行も取り込む")
+        add(
+            "--take",
+            action="append",
+            choices=[why.value for why in OVERRIDABLE_EXCLUSIONS],
+            help="除外された行も取り込む",
+        )
         add("--skip-sheet", action="append", metavar="シート名", help="このシートは読まない")
         add("--header-row", type=int, metavar="N", help="見出しの始まる行（初期値: 自動）")
         kinds = "、".join(f"{kind.value}（{kind.label}）" for kind in OperationKind)
@@ -241,7 +246,7 @@ def _answer(
 ) -> dict[str, Any]:
     columns = report.column_questions(found, options)
     loose = [_asked(one.place, one.question) for one in found.loose if not one.question.is_risky]  # else in its rows
-    questions = [_asked(draft.line, one) for draft in checked.drafts for one in unresolved_cells.of_draft(draft)]
+    questions = [_asked(draft.line, one) for draft in checked.drafts for one in unresolved_cells.draft_questions(draft)]
     questions += [*loose, *(_asked(0, question) for question in columns)]
     if is_strict:
         _refuse_all(checked, columns)

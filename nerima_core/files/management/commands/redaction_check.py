@@ -82,7 +82,7 @@ class Command(ProjectCommand):
 def _publish(copy: Path, out: Path) -> None:
     """Write `out` under no name and name it when it is whole, so that a killed command leaves no part of it."""
     try:
-        with temp_files.whole_file(out, 0o666) as file, copy.open("rb") as source:
+        with temp_files.atomic_file(out, 0o666) as file, copy.open("rb") as source:
             shutil.copyfileobj(source, file)
     except OSError as refusal:
         raise CommandError(f"「{out}」に書き込めません（{refusal.strerror}）。", returncode=USAGE) from refusal

@@ -16,7 +16,7 @@ from nerima_core.files.errors import FileRefused
 from nerima_core.files.redaction_engine.characters import PageText
 from nerima_core.files.redaction_engine.originals import page_sizes
 from nerima_core.files.redaction_engine.page_reader import missing_extras, read_pages
-from nerima_core.files.redaction_engine.suggestions import Known, SuggestionKind, suggest
+from nerima_core.files.redaction_engine.suggestions import KnownParties, SuggestionKind, suggest
 
 USAGE = 2
 _PARTIES = {"requester", "staff", "office", "third_parties"}
@@ -47,7 +47,7 @@ class Command(ProjectCommand):
                 "同じ名前のファイルがあります。名前を変更するか、別々に実行してください。", returncode=USAGE
             )
         try:
-            known = _known(options["case"]) if options["case"] else Known()
+            known = _known(options["case"]) if options["case"] else KnownParties()
             counts = {path: len(page_sizes(path.read_bytes(), name=path.name)) for path in paths}
             for sentence in missing_extras():
                 self.stderr.write(sentence)
@@ -80,7 +80,7 @@ def _lines(found: dict[str, list[dict[str, Any]]]) -> str:
     return "\n".join([*lines, "候補には漏れがあります。全ページを目視で確認してください。"])
 
 
-def _known(path: Path) -> Known:
+def _known(path: Path) -> KnownParties:
     try:
         case = json.loads(decode(path.read_bytes()).text)
     except TableError, ValueError:
@@ -89,7 +89,7 @@ def _known(path: Path) -> Known:
         keys = "、".join(sorted(_PARTIES))
         raise CommandError(f"「{path}」は、{keys} をキーとするJSON（UTF-8）で作成してください。", returncode=USAGE)
     staff = [case.get("staff"), case.get("office")]
-    return Known(_strings(case.get("requester")), _strings(staff), _strings(case.get("third_parties")))
+    return KnownParties(_strings(case.get("requester")), _strings(staff), _strings(case.get("third_parties")))
 
 
 def _strings(value: object) -> list[str]:

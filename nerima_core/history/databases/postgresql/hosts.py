@@ -5,7 +5,7 @@ from typing import Any, Self
 from psycopg import Connection, OperationalError
 
 
-class ReadingConnection(Connection):
+class ReadOnlyFallbackConnection(Connection):
     """A psycopg connection that falls back to a read-only host if no host matches `target_session_attrs`."""
 
     @classmethod

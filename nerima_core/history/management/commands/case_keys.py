@@ -9,7 +9,7 @@ from django.core.management.base import BaseCommand, CommandError
 from django.db import transaction
 
 from nerima_core.history import keys
-from nerima_core.history.casekeys import CaseKey, WardKeyMissing, bind_ward_keys, count_unopened, rewrap_others
+from nerima_core.history.casekeys import CaseKey, WardKeyMissing, bind_ward_keys, count_undecryptable, rewrap_others
 
 
 class Command(BaseCommand):
@@ -39,7 +39,7 @@ class Command(BaseCommand):
         if "CASE_KEYS" in settings.MISSING_KEYS:
             raise CommandError(f"先に、case_keys new の鍵を {settings.KEY_FILES['CASE_KEYS']} に保存してください。")
         bind_ward_keys()
-        self.stdout.write(f"現在の鍵で運用を続けます。開けない案件の鍵：{count_unopened():,}件")
+        self.stdout.write(f"現在の鍵で運用を続けます。開けない案件の鍵：{count_undecryptable():,}件")
 
 
 @transaction.atomic

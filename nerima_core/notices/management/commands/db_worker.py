@@ -21,7 +21,7 @@ from nerima_core.history import keys
 from nerima_core.notices import hourly, housekeeping, jobs, nightly, queue
 from nerima_core.notices.life import signs
 from nerima_core.notices.workers import queues, ticker
-from nerima_core.notices.workers.supervisor import Keeper
+from nerima_core.notices.workers.supervisor import Supervisor
 
 REFUSED = 3  # the exit status with which the server refuses, too
 
@@ -40,9 +40,9 @@ class Command(db_worker.Command):
 
     def handle(self, *args: Any, **options: Any) -> None:
         """Tidy up, then work until told to stop; who only empties the queue stays for no night."""
-        if refusals := schema_version.refusals():
+        if refusals := schema_version.startup_errors():
             raise CommandError(f"起動できません: {''.join(refusals)}", returncode=REFUSED)
-        keys.require_fitting()
+        keys.require_matching_keys()
         _despite_locks(queue.recover_chores)
         serves_all = options["queue_name"] in (queues.DEFAULT, "*") and not options["exclude_queues"]
         if queues.DEFAULT in options["queue_name"].split(","):  # which held all work in earlier releases
@@ -50,7 +50,7 @@ class Command(db_worker.Command):
         with _on_these_tables(), ExitStack() as running:
             if serves_all and not (options["batch"] or options["max_tasks"] or options["reload"]):
                 for name in queues.RESERVED:
-                    keeper = Keeper(partial(self._serve_reserved, name, options))
+                    keeper = Supervisor(partial(self._serve_reserved, name, options))
                     keeper.start()
                     running.callback(keeper.stop)
             elif options["queue_name"] == "*" and not options["batch"]:

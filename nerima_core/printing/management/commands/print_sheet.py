@@ -81,7 +81,7 @@ class Command(ProjectCommand):
 def _write(path: Path, content: bytes) -> None:
     """Write the file atomically, so that an existing file stays intact until the new one is complete."""
     try:
-        with temp_files.whole_file(path, 0o666) as file:
+        with temp_files.atomic_file(path, 0o666) as file:
             file.write(content)
     except OSError as error:
         reason = next((words for kind, words in REASONS.items() if isinstance(error, kind)), error.strerror)

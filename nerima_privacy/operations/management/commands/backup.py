@@ -36,7 +36,7 @@ class Command(ProjectCommand):
 
     def execute(self, *args: Any, **options: Any) -> Any:
         """However it ends, the operator hears of it."""
-        with backups.recorded(options["folder"]):
+        with backups.recording_outcome(options["folder"]):
             return super().execute(*args, **options)
 
     @tidy_on_term()

@@ -48,7 +48,7 @@ class Command(BaseCommand):
             file.write(anchor)
             file.flush()
             call_command("verify_history", anchor=Path(file.name), stdout=self.stdout)
-        if closed := casekeys.count_unopened():  # no failure: a rehearsal does without the ward's keys
+        if closed := casekeys.count_undecryptable():  # no failure: a rehearsal does without the ward's keys
             self.stdout.write(f"注意：現在の鍵（CASE_KEYS）では、案件の鍵のうち{closed:,}件を開けません。")
         if lost := missing_contents():
             names = "、".join(lost[:5])

@@ -70,19 +70,25 @@ class Command(BaseCommand):
             raise CommandError("中断しました。もう一度実行すると、続きから更新します。") from None
         finally:
             self._say(marker.way_back)
-        left = "".join(f"\n{result}" for result in report.left_after_upgrade())
+        left = "".join(f"\n{result}" for result in report.post_upgrade_problems())
         self._say(f"運用担当者の残りの作業：{left or 'ありません。'}\nサービスを起動してください。")
 
     def _back_up(self, folder: Path | None, recipients: list[str], rehearse: bool) -> str:
         """Make the pre-upgrade backup, and return the rollback instructions to show the operator."""
         try:
             with progress.stage("更新前のバックアップ", self._say):
-                keys = recipients or [upgrade.own_recipient()]
-                backup = archives.write(folder or upgrade.usual_folder(), keys, timezone.localtime(), rehearse=rehearse)
+                keys = recipients or [upgrade.local_public_key()]
+                backup = archives.write(
+                    folder or upgrade.default_backup_folder(), keys, timezone.localtime(), rehearse=rehearse
+                )
         except (DatabaseError, DomainError, OSError) as refusal:
             raise CommandError(f"更新前のバックアップに失敗しました。{UNCHANGED}{refusal}") from refusal
         self._say(f"更新前のバックアップ：{backup}")
-        return ALREADY if schema_version.is_migrated() else upgrade.way_back(backup, has_own_key=not recipients)
+        return (
+            ALREADY
+            if schema_version.is_migrated()
+            else upgrade.rollback_instructions(backup, has_own_key=not recipients)
+        )
 
     def _check(self, *, may_run: bool) -> None:
         results = list(report.results(one for one in report.BEFORE_UPGRADE if not (may_run and one.code == "stopped")))

@@ -28,7 +28,7 @@ class Command(ProjectCommand):
         """
         path = Path(options["file"])
         try:
-            with temp_files.whole_file(path, mode=0o644) as file:
+            with temp_files.atomic_file(path, mode=0o644) as file:
                 written = services.write_zip(file)
         except OSError as error:
             raise CommandError(f"{path} に出力できません（{error.strerror}）。出力先を確認してください。") from error

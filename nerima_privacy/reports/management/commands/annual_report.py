@@ -69,7 +69,7 @@ class Command(ProjectCommand):
         try:
             pdf = output.print_one(catalog.get(sheets.CODE), report, timezone.localdate(), options["allow_missing"])
             if not options["as_issued"]:
-                pdf = errata.appended(pdf, report, options["allow_missing"])
+                pdf = errata.append_to_pdf(pdf, report, options["allow_missing"])
         except MissingGlyphs as refusal:
             raise CommandError(str(refusal), returncode=MISSING) from refusal
         except DomainError as refusal:  # no layout, or the kept PDF is damaged

@@ -8,12 +8,12 @@ from nerima_core.common.business_number import BusinessNumberError, parse
 from nerima_core.common.templatetags.wording import wareki_plain
 from nerima_core.organization.models import User
 from nerima_core.web.sheet_cells import SheetCells, read_sheet
-from oversight.audits.sheet_history.fields import Snapshot, TracedField, plain
+from oversight.audits.sheet_history.fields import Snapshot, TracedField, normalized_text
 from oversight.audits.sheet_history.registers.filed_entries import FiledEntry, custom_fields, declared_columns
 from registry.activities import sheets
 from registry.activities.models import Activity, ActivityScan, ActivityTransfer, ActivityVersion, CollectingForm
 from registry.activities.sheet_fields import ACTIVITY_FIELDS
-from registry.filing.procedure.entry_page import in_sight
+from registry.filing.procedure.entry_page import versions_visible_to
 
 
 class ActivityEntry(FiledEntry[ActivityVersion]):
@@ -30,7 +30,7 @@ class ActivityEntry(FiledEntry[ActivityVersion]):
             "has_transfers": ActivityTransfer.history.filter(activity=pk),
             "has_scans": ActivityScan.history.filter(version__activity=pk),
         }
-        versions = in_sight(sheets.printable().filter(activity=pk), reader)
+        versions = versions_visible_to(sheets.printable().filter(activity=pk), reader)
         flags = {name: Exists(history) for name, history in self._rare_parts.items()}
         super().__init__(pk, list(versions.annotate(**flags)), reader)
 
@@ -72,11 +72,11 @@ def _forms_in_use(snapshot: Snapshot) -> list[CollectingForm]:
 
 
 def _forms(snapshot: Snapshot) -> str:
-    return plain("\n".join(form.line for form in _forms_in_use(snapshot)))
+    return normalized_text("\n".join(form.line for form in _forms_in_use(snapshot)))
 
 
 def _purpose_notices(snapshot: Snapshot) -> str:
-    return plain("\n".join(form.notice_line for form in _forms_in_use(snapshot) if any(form.notice)))
+    return normalized_text("\n".join(form.notice_line for form in _forms_in_use(snapshot) if any(form.notice)))
 
 
 def _first_registered_on(snapshot: Snapshot) -> date | None:

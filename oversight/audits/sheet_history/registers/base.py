@@ -9,7 +9,7 @@ from django.db.models import QuerySet
 
 from nerima_core.history.versions import VersionModel
 from nerima_core.web.sheet_cells import SheetCells
-from oversight.audits.sheet_history.approvals import PLAN_ACCEPTANCES, Request, plan_requests
+from oversight.audits.sheet_history.approvals import PLAN_ACCEPTANCES, ApprovedRequest, plan_requests
 from oversight.audits.sheet_history.fields import TracedField
 from oversight.audits.sheet_history.writes import Write, read_writes
 from registry.activities.models import PlanChange
@@ -72,7 +72,7 @@ class RegisterEntry[Version: VersionModel](ABC):
     def title(self, version: Version) -> str:
         return str(version)
 
-    def requests(self, actions: set[str]) -> list[Request]:
+    def requests(self, actions: set[str]) -> list[ApprovedRequest]:
         """Return the approved requests, such as plan changes, behind the `actions` found in the entry's history."""
         if actions.isdisjoint(PLAN_ACCEPTANCES):
             return []

@@ -10,7 +10,7 @@ from django.utils import timezone
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from oversight.audits.sheet_history.action_kinds import ActionKind
-from oversight.audits.sheet_history.fields import Snapshot, TracedField, column, plain
+from oversight.audits.sheet_history.fields import Snapshot, TracedField, normalized_text, traced_column
 from oversight.audits.sheet_history.registers.base import Comment, RegisterEntry
 from oversight.audits.sheet_history.writes import Write, read_writes
 from registry.activities.models import CustomField, FiledVersion
@@ -81,7 +81,7 @@ def declared_columns(model: type[Model], declared: Sequence[EntryField]) -> Iter
     columns = {field.name for field in model._meta.concrete_fields}
     for field in declared:
         if field.name in columns:
-            yield column(model, field.name, field.cell, starts_blank=field.name in _OF_EACH_VERSION)
+            yield traced_column(model, field.name, field.cell, starts_blank=field.name in _OF_EACH_VERSION)
 
 
 def custom_fields(model: type[FiledVersion]) -> Iterator[TracedField]:
@@ -90,4 +90,4 @@ def custom_fields(model: type[FiledVersion]) -> Iterator[TracedField]:
 
 
 def _custom_text(field: CustomField, snapshot: Snapshot) -> str:
-    return plain(field.text_in(snapshot.version.serializable_value("custom_values")))
+    return normalized_text(field.text_in(snapshot.version.serializable_value("custom_values")))

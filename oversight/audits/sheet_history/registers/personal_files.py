@@ -8,7 +8,7 @@ from functools import partial
 from django.db.models import QuerySet
 
 from nerima_core.web.sheet_cells import SheetCells, read_sheet
-from oversight.audits.sheet_history.fields import Snapshot, TracedField, column
+from oversight.audits.sheet_history.fields import Snapshot, TracedField, traced_column
 from oversight.audits.sheet_history.registers.filed_entries import FiledEntry, custom_fields, declared_columns
 from registry.file_register import sheets
 from registry.file_register.kinds import WithheldPart
@@ -48,7 +48,7 @@ class FileEntry(FiledEntry[PersonalFileVersion]):
         return [
             *_columns_as_printed(shown),
             *(TracedField(f"withheld_{part}", part.label, part, partial(_withholding, part)) for part in WithheldPart),
-            column(PersonalFileVersion, "department", ""),
+            traced_column(PersonalFileVersion, "department", ""),
             TracedField("activities", "ファイルを利用する業務", "", _activities),
             TracedField("persons", "本人の数（最新）", "", _newest_count),
             *custom_fields(PersonalFileVersion),

@@ -12,8 +12,8 @@ from django.urls import reverse
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from nerima_core.web.sheet_cells import SheetCells, read_sheet
-from oversight.audits.sheet_history.approvals import RENEWALS, Request, renewal_requests
-from oversight.audits.sheet_history.fields import Snapshot, TracedField, column, day_text
+from oversight.audits.sheet_history.approvals import RENEWALS, ApprovedRequest, renewal_requests
+from oversight.audits.sheet_history.fields import Snapshot, TracedField, day_text, traced_column
 from oversight.audits.sheet_history.registers.base import Comment, PageLink, RegisterEntry
 from oversight.audits.sheet_history.writes import Write, read_writes
 from registry.filing.sheets.comment_base import CommentState
@@ -38,7 +38,7 @@ class RecordEntry(RegisterEntry[RecordVersion]):
 
     def __init__(self, kind: RecordKind, versions: Sequence[RecordVersion], reader: User) -> None:
         super().__init__(versions)
-        self._readable = _reviewed_for(reader, {version.proposal_id for version in versions})
+        self._readable = _with_readable_review(reader, {version.proposal_id for version in versions})
         self.kind = kind
         self.register_name = kind.label
         self.list_page = kind.list_page
@@ -61,7 +61,7 @@ class RecordEntry(RegisterEntry[RecordVersion]):
             if field.question or field.cell:
                 starts_blank = field.name in (*kind.not_copied, *_OF_EACH_VERSION)
                 label = kind.label_of(field.name)
-                traced = column(kind.model, field.name, field.cell, label, starts_blank=starts_blank)
+                traced = traced_column(kind.model, field.name, field.cell, label, starts_blank=starts_blank)
                 if field.name in ("period_from", "continues_from"):
                     traced = replace(traced, read=partial(_first_day, field.name))
                 yield replace(traced, holds_first_day=partial(_holds_first_day, field.name))
@@ -80,7 +80,7 @@ class RecordEntry(RegisterEntry[RecordVersion]):
         cells |= dict.fromkeys(["transferred_to", "ends_on", "end_reason"], "")
         for name, cell in cells.items():
             if name not in self.kind.editable:
-                yield column(self.kind.model, name, cell, starts_blank=True)
+                yield traced_column(self.kind.model, name, cell, starts_blank=True)
 
     def content_url(self, version: RecordVersion) -> str:
         return version.get_absolute_url()
@@ -91,7 +91,7 @@ class RecordEntry(RegisterEntry[RecordVersion]):
     def sheet(self, version: RecordVersion, today: date) -> SheetCells:
         return read_sheet(self.kind.sheet_code, version)
 
-    def requests(self, actions: set[str]) -> list[Request]:
+    def requests(self, actions: set[str]) -> list[ApprovedRequest]:
         requests = super().requests(actions)
         if actions.intersection(RENEWALS):
             renewed = "linkage" if self.kind is LINKAGE else "record"
@@ -126,7 +126,7 @@ class RecordEntry(RegisterEntry[RecordVersion]):
         return _may_open_proposal(version) and version.proposal_id in self._readable
 
 
-def _reviewed_for(reader: User, proposals: set[int]) -> set[int]:
+def _with_readable_review(reader: User, proposals: set[int]) -> set[int]:
     """Return the ids in `proposals` whose review comments `reader` may read."""
     if rules.may_on_all(reader, "read_cell_comments"):
         return proposals

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from django import forms
 
 from registry.records.models import OutsourcingVersion
-from registry.records.partners.periods import CompanyPeriod, period_with
+from registry.records.partners.periods import CompanyPeriod, period_containing
 
 COMPANY = "contract_version"
 
@@ -32,5 +32,5 @@ class CompanyField(forms.TypedChoiceField):
     def prepare_value(self, value: object) -> object:
         if not isinstance(value, OutsourcingVersion):
             return value
-        period = period_with(self.periods, value.pk)
+        period = period_containing(self.periods, value.pk)
         return period.versions[0].pk if period else None

@@ -9,9 +9,9 @@ from django.utils import timezone
 from nerima_core.common.municipality import localize
 from nerima_core.web.forms import StepForm, date_field
 from registry.records.contracts.services.contracts import has_contract
-from registry.records.contracts.subcontract_consents import open_consents
+from registry.records.contracts.subcontract_consents import missing_consent_fields
 from registry.records.models import OutsourcingVersion
-from registry.records.partners.periods import last_of_company
+from registry.records.partners.periods import last_version_with_company
 from registry.records.sheets.forms.by_kind import FORMS
 from registry.records.sheets.kinds import kind_of
 
@@ -44,13 +44,13 @@ class ContractForm(StepForm):
         self.fields["lock"].initial = record.lock
         asked = FORMS[kind_of(record).code](instance=record).fields
         asked["partner_name"].help_text = localize("相手方が決まった場合に入力します。情報公開課に通知されます。")
-        consents = open_consents(record) if has_contract(record) else {}
+        consents = missing_consent_fields(record) if has_contract(record) else {}
         for name, position in consents.items():
             asked[name] = _consent_field(record.subcontracts[position])
         self.fields |= {name: asked[name] for name in names}
         if "return_certificate_on" in self.fields:
             self.fields["return_certificate_on"].required = True
-            last_day = last_of_company(record).last_day
+            last_day = last_version_with_company(record).last_day
             if last_day is None or last_day > timezone.localdate():
                 self.fields["is_early"] = _early_return_field(record)
 

@@ -14,7 +14,7 @@ from nerima_core.common.values.dates import Around, DateDirection
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.history.fact_snapshots import ChangedFact
 from nerima_core.web.forms import textarea_field
-from registry.records.contracts.services.renewals import TYPED, Mark, field_key
+from registry.records.contracts.services.renewals import INPUT_FIELDS, RenewalInput, field_key
 from registry.records.contracts.yearly_contracts import (
     Contract,
     coming_changes,
@@ -193,14 +193,14 @@ class RenewalForm(ProjectForm):
         opened = self.opened
         for contract in self.contracts:
             pk = contract.record.pk
-            typed = {name: given[field_key(name, pk)] for name in TYPED}
+            typed = {name: given[field_key(name, pk)] for name in INPUT_FIELDS}
             if pk == opened:
                 typed["choice"] = RenewalChoice.CHANGE
             elif given["renews_rest"] and not typed["choice"]:
                 typed["choice"] = RenewalChoice.RENEW
-            marks[pk] = Mark(**typed, with_linkage=given.get(field_key(_LINKAGE, pk), False))
+            marks[pk] = RenewalInput(**typed, with_linkage=given.get(field_key(_LINKAGE, pk), False))
         return {"marks": marks, "lock": given["lock"], "late_reason": given.get("late_reason", "")}
 
 
 def _keys(records: Iterable[int]) -> Iterator[str]:
-    return (field_key(name, record) for record in records for name in TYPED)
+    return (field_key(name, record) for record in records for name in INPUT_FIELDS)

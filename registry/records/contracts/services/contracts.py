@@ -14,7 +14,7 @@ from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.organization import rules
-from registry.records.contracts.subcontract_consents import open_consents
+from registry.records.contracts.subcontract_consents import missing_consent_fields
 from registry.records.importing.services.completion import NOTHING_FILLED_IN
 from registry.records.models import OutsourcingVersion, RecordVersion
 from registry.records.partners import undecided_partners
@@ -42,7 +42,7 @@ def has_contract(record: RecordVersion) -> bool:
     return isinstance(record, OutsourcingVersion) and record.valid_from is not None
 
 
-def open_fields(record: RecordVersion, names: Iterable[str] = (*SIGNING, *ENDING)) -> list[str]:
+def empty_contract_fields(record: RecordVersion, names: Iterable[str] = (*SIGNING, *ENDING)) -> list[str]:
     """Return the fields in `names` that are still empty on the record.
 
     Only these may be filled in. An approved value needs a change (変更) or a correction (正誤).
@@ -50,17 +50,17 @@ def open_fields(record: RecordVersion, names: Iterable[str] = (*SIGNING, *ENDING
     return [name for name in names if is_empty(getattr(record, name))]
 
 
-def open_at_signing(record: RecordVersion) -> list[str]:
+def missing_signing_fields(record: RecordVersion) -> list[str]:
     """Return the names of the fields still to be entered on the contract details form (契約内容の登録)."""
     names = list(undecided_partners.FIELDS) if undecided_partners.may_be_named(record) else []
     if isinstance(record, OutsourcingVersion):
-        names += [*open_fields(record, SIGNING), *open_consents(record)]
+        names += [*empty_contract_fields(record, SIGNING), *missing_consent_fields(record)]
     return names
 
 
 def _with_consents(record: OutsourcingVersion, days: Mapping[str, date | None]) -> list[dict[str, str]]:
     rows = [dict(row) for row in record.subcontracts]
-    for name, position in open_consents(record).items():
+    for name, position in missing_consent_fields(record).items():
         if day := days.get(name):
             if day > timezone.localdate():
                 raise ValidationError({name: _NOT_PAST})
@@ -95,7 +95,7 @@ def record_contract(
 def _fill_in(record: OutsourcingVersion, values: Mapping[str, Any], actor: Actor) -> bool:
     """Save `values` into the record's empty contract fields, and return whether any field was filled."""
     before = columns_of(record)
-    filled = [name for name in open_fields(record) if not is_empty(values.get(name))]
+    filled = [name for name in empty_contract_fields(record) if not is_empty(values.get(name))]
     subcontracts = _with_consents(record, values)
     if subcontracts != record.subcontracts:
         values = {**values, "subcontracts": subcontracts}

@@ -14,9 +14,9 @@ from django.utils import timezone
 
 from nerima_core.common.wareki import BLANK, PartialDate, format_date
 from nerima_core.organization.models import User
-from registry.records.linked_contracts.changes import change_with, follow_days
+from registry.records.linked_contracts.changes import add_paired_change, sync_paired_dates
 from registry.records.models import LinkageVersion, OutsourcingVersion, Proposal, RecordVersion, RenewalLine
-from registry.records.models.renewals import RenewalChoice, holding_lines
+from registry.records.models.renewals import RenewalChoice, lines_with_batch_drafts
 from registry.records.proposals.services.drafting import edit_record, remove_record
 from registry.records.proposals.services.locks import lock_proposal
 from registry.records.proposals.services.steps import move
@@ -40,7 +40,7 @@ def next_versions(lines: Sequence[RenewalLine], proposal: Proposal) -> list[tupl
     for of_one_kind in filter(None, (contracts, linkages)):
         sheets = [sheet for _, sheet in of_one_kind]
         for sheet, values in zip(sheets, facts.outdated(sheets, timezone.localdate()), strict=True):
-            facts.take(sheet, values)
+            facts.apply_new_values(sheet, values)
     for position, (_, sheet) in enumerate([*contracts, *linkages], start=1):
         sheet.position = position
     return [*contracts, *linkages]
@@ -88,14 +88,14 @@ def draft_change(line: RenewalLine, actor: User, action: str) -> None:
     line.draft = cast(OutsourcingVersion, sheets[0])
 
 
-def follow_line(line: RenewalLine, saved: RenewalLine, actor: User) -> None:
+def sync_line_draft(line: RenewalLine, saved: RenewalLine, actor: User) -> None:
     """Create, update or withdraw the line's draft proposal to match the line.
 
     `saved` is the line before the edit. The caller saves the line.
     """
     if line.choice != RenewalChoice.CHANGE or line.draft is None:
         discard_draft(line, actor, ACTION)
-    if line.choice != RenewalChoice.CHANGE or any(period_faults(line)):
+    if line.choice != RenewalChoice.CHANGE or any(new_term_errors(line)):
         return
     if line.draft is None:
         draft_change(line, actor, ACTION)
@@ -107,10 +107,10 @@ def follow_line(line: RenewalLine, saved: RenewalLine, actor: User) -> None:
         moved = copy(line.draft)
         _write_term(moved, line)
         edit_record(line.draft, values={name: getattr(moved, name) for name in _TERM}, lock=moved.lock, actor=actor)
-        follow_days(line.draft, actor=actor)
+        sync_paired_dates(line.draft, actor=actor)
     is_newly_ticked = line.linkage is not None and saved.linkage_id is None
     if line.takes_linkage or (is_newly_ticked and line.draft.partner_name != line.record.partner_name):
-        change_with(line.draft, actor=actor)
+        add_paired_change(line.draft, actor=actor)
     elif saved.linkage_id and line.linkage_id is None:
         for sheet in proposal.records():
             if sheet.replaces == saved.linkage:
@@ -122,13 +122,13 @@ def discard_draft(line: RenewalLine, actor: User, action: str, reason: str = "")
 
     A proposal that has left the batch, for example by a transfer, is detached but not withdrawn.
     """
-    if line.proposal is not None and holding_lines().filter(pk=line.pk).exists():
+    if line.proposal is not None and lines_with_batch_drafts().filter(pk=line.pk).exists():
         move(lock_proposal(line.proposal), Status.WITHDRAWN, actor=actor, action=action, reason=reason)
     line.proposal = None
     line.draft = None
 
 
-def period_faults(line: RenewalLine) -> Iterator[tuple[str, str]]:
+def new_term_errors(line: RenewalLine) -> Iterator[tuple[str, str]]:
     """Yield (field name, message) for each error in the line's new term."""
     first = line.starts_on
     last = line.ends_on

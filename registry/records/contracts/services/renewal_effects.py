@@ -29,7 +29,7 @@ _UNDO = "undo_renewal"
 
 
 @dataclass(frozen=True)
-class Effects:
+class RenewalEffects:
     """Writes one approved renewal batch into the register.
 
     The calling service locks the records and saves the lines.

@@ -38,11 +38,11 @@ from registry.records.review.services.completeness import require_complete
 from registry.records.review.services.contradictions import contradictions
 from registry.records.sheets.kinds import kind_of
 
-TYPED = ("choice", "contract_number", "starts_on", "ends_on", "note")
+INPUT_FIELDS = ("choice", "contract_number", "starts_on", "ends_on", "note")
 
 
 @dataclass(frozen=True)
-class Mark:
+class RenewalInput:
     """A department's input for one contract in the renewal table: renew, change or end, and the new term."""
 
     choice: str
@@ -55,7 +55,7 @@ class Mark:
 
 @transaction.atomic
 def renew_contracts(
-    department: Department, *, marks: Mapping[int, Mark], lock: int, actor: User, late_reason: str = ""
+    department: Department, *, marks: Mapping[int, RenewalInput], lock: int, actor: User, late_reason: str = ""
 ) -> RenewalBatch:
     """Save `marks`, keyed by record pk, in the department's draft renewal batch. Raises DomainError, StaleEdit."""
     rules.require(actor, "renew_contracts", department)
@@ -86,7 +86,7 @@ def _draft_of(department: Department, lock: int, today: date) -> RenewalBatch:
 
 
 def _write_lines(
-    batch: RenewalBatch, marks: Mapping[int, Mark], contracts: Mapping[int, Contract], actor: User
+    batch: RenewalBatch, marks: Mapping[int, RenewalInput], contracts: Mapping[int, Contract], actor: User
 ) -> None:
     """Save `marks` as the batch's lines, and clear the choice of any stored line that is not in `marks`.
 
@@ -101,14 +101,17 @@ def _write_lines(
         saved = copy(line)
         line.choice = RenewalChoice.NONE
         if pk in marks:
-            vars(line).update({name: getattr(marks[pk], name) for name in TYPED}, last_day=contracts[pk].last_day)
+            vars(line).update(
+                {name: getattr(marks[pk], name) for name in INPUT_FIELDS}, last_day=contracts[pk].last_day
+            )
             line.linkage = linkages.get(pk) if marks[pk].with_linkage else None
         if line.choice and line.linkage and line.linkage.linkage.contract_id is None:
             pair(line.record, line.linkage, actor=actor, action="renew_contracts")
         line.clean_fields(exclude={"batch", "record", "linkage", "proposal"})
-        renewal_drafts.follow_line(line, saved, actor)
+        renewal_drafts.sync_line_draft(line, saved, actor)
         if any(
-            getattr(line, name) != getattr(saved, name) for name in (*TYPED, "last_day", "linkage_id", "proposal_id")
+            getattr(line, name) != getattr(saved, name)
+            for name in (*INPUT_FIELDS, "last_day", "linkage_id", "proposal_id")
         ):
             written.append(line)
     bulk.save_all_as([line for line in written if line.pk], actor, action="renew_contracts")
@@ -149,7 +152,7 @@ def approve_renewal(
     """Approve the renewal batch as the department head (課長の承認), and write it into the register.
 
     A contract that was changed, ended or transferred since the request is left out.
-    `version` is the `yearly_contracts.version_of` token from the head's page. Raises DomainError.
+    `version` is the `yearly_contracts.batch_version_token` token from the head's page. Raises DomainError.
     """
     return _approve(lock_and_authorize(batch, actor, "approve_renewal"), version, "approve_renewal", actor, on_paper)
 
@@ -164,18 +167,18 @@ def _approve(
     lock_rows(records)
     lock_rows(LinkageVersion.objects.filter(pk__in=batch.lines.values("linkage")))
     lines = yearly_contracts.marked_lines(batch)
-    yearly_contracts.note_exclusions(lines, department, today)
-    if version not in (None, yearly_contracts.version_of(batch, lines)):
+    yearly_contracts.set_exclusions(lines, department, today)
+    if version not in (None, yearly_contracts.batch_version_token(batch, lines)):
         raise DomainError("この画面を開いた後に、内容が変わりました。最新の内容を確認して、もう一度承認してください。")
     standing = [line for line in lines if not line.exclusion]
     if not standing:
         raise DomainError("承認できる契約がありません。差戻しまたは取下げを行ってください。")
-    note = paper_approvals.note_of(actor, action, batch, on_paper)
+    note = paper_approvals.paper_approval_reason(actor, action, batch, on_paper)
     batch.status, batch.approved_by, batch.approved_on, batch.return_reason = BatchStatus.APPROVED, actor, today, ""
     for line in lines:
         if line.exclusion:
             line.proposal = None  # detach its draft, which continues as an ordinary proposal
-    renewal_effects.Effects(batch, department, actor, action).apply(standing)
+    renewal_effects.RenewalEffects(batch, department, actor, action).apply(standing)
     bulk.save_all_as(lines, actor, action=action)
     words = f"{department.name}の「{batch}」が承認されました（{summary(lines)}）。"
     notify([department], words, batch.get_absolute_url(), actor=actor, office=True)
@@ -257,8 +260,8 @@ def _require_complete(batch: RenewalBatch) -> list[RenewalLine]:
     if not lines:
         raise DomainError("扱いを選択した契約がありません。更新する契約の「扱い」を選択してください。")
     proposal = Proposal(department=batch.department)
-    faults = {field_key(name, line.record_id): words for line in lines for name, words in _faults(line)}
-    renewed = [line for line in lines if line.choice == RenewalChoice.RENEW and not any(_faults(line))]
+    faults = {field_key(name, line.record_id): words for line in lines for name, words in _line_errors(line)}
+    renewed = [line for line in lines if line.choice == RenewalChoice.RENEW and not any(_line_errors(line))]
     for line, sheet in renewal_drafts.next_versions(renewed, proposal):
         if isinstance(sheet, LinkageVersion) and sheet.over_outsourcing_id == line.record.outsourcing_id:
             sheet.over_outsourcing = None  # the approval renews that outsourcing first
@@ -269,11 +272,11 @@ def _require_complete(batch: RenewalBatch) -> list[RenewalLine]:
     return lines
 
 
-def _faults(line: RenewalLine) -> Iterator[tuple[str, str]]:
+def _line_errors(line: RenewalLine) -> Iterator[tuple[str, str]]:
     if line.choice == RenewalChoice.CHANGE and not line.note:
         yield "note", "変更の理由を入力してください。"
     if line.choice != RenewalChoice.END:
-        yield from renewal_drafts.period_faults(line)
+        yield from renewal_drafts.new_term_errors(line)
     if line.draft is None:
         return
     is_next_year = (line.starts_on, line.ends_on) == Contract(line.record, line.last_day).next_period
@@ -292,7 +295,7 @@ def draft_of(batch: RenewalBatch, record: int) -> OutsourcingVersion:
     `record` is the pk of the contract's current version. Raises ValidationError keyed by `field_key`.
     """
     (line,) = yearly_contracts.with_drafts(batch.lines.filter(record=record))
-    faults = {field_key(name, record): words for name, words in renewal_drafts.period_faults(line)}
+    faults = {field_key(name, record): words for name, words in renewal_drafts.new_term_errors(line)}
     if faults or line.draft is None:
         raise ValidationError(faults)
     return line.draft

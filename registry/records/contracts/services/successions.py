@@ -17,7 +17,12 @@ from registry.records.contracts.services.partners import require_new_name
 from registry.records.models import Partner
 from registry.records.partners.locks import lock_partner_names
 from registry.records.proposals.services.notifications import notify_of_partner
-from registry.records.register.current_names import names_of, naming_successors, succession_words, with_successors
+from registry.records.register.current_names import (
+    names_of,
+    records_moved_to_successors,
+    succession_text,
+    with_successors,
+)
 
 NOT_RENAMED = "取り消す名称の変更がありません。名称や旧名称の誤りは、「編集」で修正してください。"
 
@@ -33,12 +38,12 @@ def succeed_partner(partner: Partner, *, successor: Partner, on: date, reason: s
     partner, successor = both[partner.pk], both[successor.pk]
     rules.require(actor, "succeed_partner", partner)
     if partner.successor_id is not None:
-        raise DomainError(f"{succession_words(partner)}改める場合は、先に「合併・承継の取消し」を行ってください。")
+        raise DomainError(f"{succession_text(partner)}改める場合は、先に「合併・承継の取消し」を行ってください。")
     if partner in with_successors(successor):
         raise ValidationError({"successor": "この相手方とその承継元は、選択できません。別の相手方を選択してください。"})
     partner.successor, partner.succeeded_on = successor, on
     partner.store_as(actor, action="succeed_partner", reason=reason, lock=partner.lock + 1)
-    notify_of_partner(partner, f"合併・承継が登録されました。{succession_words(partner)}", actor=actor)
+    notify_of_partner(partner, f"合併・承継が登録されました。{succession_text(partner)}", actor=actor)
     return partner
 
 
@@ -49,7 +54,7 @@ def undo_partner_succession(partner: Partner, *, reason: str, actor: Actor) -> P
     if partner.successor is None:
         raise DomainError("この相手方には、合併・承継が登録されていません。")
     text = f"相手方「{partner}」から「{partner.successor}」への合併・承継の登録が取り消されました。"
-    sheets = naming_successors(partner)
+    sheets = records_moved_to_successors(partner)
     partner.successor = partner.succeeded_on = None
     partner.store_as(actor, action="undo_partner_succession", reason=reason, lock=partner.lock + 1)
     notify_of_partner(partner, text, actor=actor, also=sheets)
@@ -65,7 +70,7 @@ def undo_partner_rename(partner: Partner, *, reason: str, lock: int, actor: Acto
     lock_partner_names()
     partner = lock_and_authorize(partner, actor, "undo_partner_rename")
     partner.check_lock(lock)
-    wrong, before = partner.name, name_before(partner)
+    wrong, before = partner.name, previous_name(partner)
     if not before:
         raise DomainError(NOT_RENAMED)
     partner.name = before
@@ -77,7 +82,7 @@ def undo_partner_rename(partner: Partner, *, reason: str, lock: int, actor: Acto
     return partner
 
 
-def name_before(partner: Any) -> str:
+def previous_name(partner: Any) -> str:
     """Return the most recent of the partner's former names that appears in its history, or "" if none does."""
     former = set(names_of(partner)) - {partner.name}
     borne = partner.history.filter(name__in=former).order_by("-history_id")

@@ -18,7 +18,7 @@ from registry.filing.timeline import timeline_of
 from registry.records.contracts.services.supervision_files import attach_supervision_file
 from registry.records.models import RecordVersion, SupervisionEntry
 from registry.records.models.supervision import SELECTION
-from registry.records.partners.periods import CompanyPeriod, period_of_fact, period_with, periods_of
+from registry.records.partners.periods import CompanyPeriod, period_containing, period_of_fact, periods_of
 from registry.records.proposals.services.locks import locked_record
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, kind_of
 
@@ -90,7 +90,7 @@ def company_entries(record: RecordVersion, periods: Sequence[CompanyPeriod]) -> 
     entries = entries_of(record)
     if not periods:
         return entries
-    own = period_with(periods, record.pk)
+    own = period_containing(periods, record.pk)
     facts = entries.values_list("pk", "contract_version", "on")
     return entries.filter(pk__in=[key for key, version, day in facts if period_of_fact(periods, version, day) is own])
 
@@ -141,7 +141,7 @@ def _require_company_begun(entry: SupervisionEntry) -> None:
     if entry.contract_version_id is None or entry.kind in _BEFORE_THE_START:
         return
     periods = periods_of(entry.outsourcing_id)
-    period = period_with(periods[1:], entry.contract_version_id)
+    period = period_containing(periods[1:], entry.contract_version_id)
     if period and entry.on < period.first_day:
         raise DomainError(
             f"「{period.name}」への委託は、{format_date(period.first_day)}からです。実施日と委託先を確認してください。"

@@ -33,8 +33,8 @@ class RecordContractView(RecordFormView):
     @property
     def names(self) -> list[str]:
         if self.is_ending:
-            return contracts.open_fields(self.object, contracts.ENDING)
-        return contracts.open_at_signing(self.object)
+            return contracts.empty_contract_fields(self.object, contracts.ENDING)
+        return contracts.missing_signing_fields(self.object)
 
     def get_object(self) -> Any:
         record = super().get_object()
@@ -61,5 +61,5 @@ class RecordContractView(RecordFormView):
 
         A field that somebody else filled in meanwhile is no longer on the form, so there is nothing to compare.
         """
-        conflicts.refuse(form, conflict)
+        conflicts.add_stale_edit_error(form, conflict)
         return []

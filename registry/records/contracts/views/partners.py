@@ -14,7 +14,7 @@ from django.utils.html import format_html
 from nerima_core.common.expressions import CountOf
 from nerima_core.history import changes
 from nerima_core.organization import rules
-from nerima_core.web.columns import Column, ColumnKind, extra_column, words_column
+from nerima_core.web.columns import Column, ColumnKind, extra_column, text_list_column
 from nerima_core.web.filters import SearchFilter
 from nerima_core.web.lists import ListView
 from nerima_core.web.service_views import ServiceFormView
@@ -23,7 +23,7 @@ from registry.records.contracts.services import partners, successions
 from registry.records.contracts.subcontractors import subcontracted_sheets
 from registry.records.models import Partner
 from registry.records.partners.affected_sheets import affected_sheets
-from registry.records.partners.partner_history import story_of
+from registry.records.partners.partner_history import partner_history_rows
 from registry.records.proposals.presenting import row_tables
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION, RecordKind
 
@@ -52,7 +52,7 @@ class PartnerListView(ListView):
             expression="name",
         ),
         Column("住所", lambda partner: partner.address_on(timezone.localdate()), expression="address"),
-        words_column("認証", lambda partner: [row["name"] for row in partner.certifications], kind=ColumnKind.TEXT),
+        text_list_column("認証", lambda partner: [row["name"] for row in partner.certifications], kind=ColumnKind.TEXT),
         Column("承継先", lambda partner: partner.successor and partner.successor.name, expression="successor__name"),
     ]
     filters = [SearchFilter(label="名称または住所で検索", fields=("name", "address", "former_names"))]
@@ -83,13 +83,13 @@ def view_partner(request: HttpRequest, pk: int) -> HttpResponse:
     partner = rules.find(Partner.objects.select_related("successor"), request.user, "view_partner", pk=pk)
     today = timezone.localdate()
     subcontracted = subcontracted_sheets(partner, request.user, today)
-    story = story_of(partner, request.user, today)
+    story = partner_history_rows(partner, request.user, today)
     as_of_today = copy(partner)
     as_of_today.former_names = partner.former_names_on(today)
     context = {
         "partner": partner,
         "predecessors": partner.predecessors.all(),
-        "is_renamed": bool(successions.name_before(partner)),
+        "is_renamed": bool(successions.previous_name(partner)),
         "row_tables": row_tables(as_of_today),
         "name": partner.name_on(today),
         "label": partner.label_on(today),

@@ -31,8 +31,8 @@ from registry.records.models.renewals import OPEN, BatchStatus, RenewalChoice, t
 from registry.records.states import SETTLED, WAITING
 
 BATCHES = RenewalBatch.objects.select_related("department__parent", "written_by", "approved_by")
-MOST = 900  # rows of five fields each, within DATA_UPLOAD_MAX_NUMBER_FIELDS
-EARLIER = 10
+MAX_ROWS = 900  # rows of five fields each, within DATA_UPLOAD_MAX_NUMBER_FIELDS
+EARLIER_BATCHES_SHOWN = 10
 _STEPS = ("request_renewal", "submit_renewal", "approve_renewal", "return_renewal", "withdraw_renewal", "undo_renewal")
 
 
@@ -75,7 +75,7 @@ class RenewContractsView(ServiceFormView):
 
     @property
     def shown(self) -> list[Contract]:
-        return self.contracts[:MOST]
+        return self.contracts[:MAX_ROWS]
 
     @cached_property
     def batch(self) -> RenewalBatch | None:
@@ -124,7 +124,7 @@ class RenewContractsView(ServiceFormView):
             "left": len(self.contracts) - len(self.shown),
             "days": yearly_contracts.AHEAD.days,
             "others": [(one, table_url(one)) for one in self.departments if one != self.object],
-            "earlier": rules.permitted(earlier, self.user, "view_renewalbatch").order_by("-pk")[:EARLIER],
+            "earlier": rules.permitted(earlier, self.user, "view_renewalbatch").order_by("-pk")[:EARLIER_BATCHES_SHOWN],
         }
 
 
@@ -134,16 +134,16 @@ def view_renewalbatch(request: HttpRequest, pk: int) -> HttpResponse:
     batch: Any = rules.find(BATCHES, user, "view_renewalbatch", pk=pk)
     lines, today = yearly_contracts.marked_lines(batch), timezone.localdate()
     if batch.status in OPEN:
-        yearly_contracts.note_exclusions(lines, heir_for(user, batch.department, today), today)
+        yearly_contracts.set_exclusions(lines, heir_for(user, batch.department, today), today)
     coming = yearly_contracts.changes_of(lines, today) if batch.status in OPEN else {}
     starts = [line.starts_on for line in lines if line.choice == "renew" and not line.exclusion and line.starts_on]
-    outcomes = yearly_contracts.later_outcomes(lines)
+    outcomes = yearly_contracts.ineffective_line_reasons(lines)
     context = {
         "batch": batch,
         "lines": lines,
         "rows": [(line, coming.get(line.record_id), outcomes.get(line.pk)) for line in lines],
         "summary": renewals.summary(lines) + (f"（全体のうち{len(outcomes)}件は効力なし）" if outcomes else ""),
-        "version": yearly_contracts.version_of(batch, lines, coming),
+        "version": yearly_contracts.batch_version_token(batch, lines, coming),
         "is_late": any(day < (batch.approved_on or today) for day in starts),
         "may": rules.allowed(user, _STEPS, batch),
         "entries": changes.entries([batch]),
@@ -159,7 +159,7 @@ class ApproveRenewalView(PaperApprovalMixin, ActionView):
     @cached_property
     def lines(self) -> list[RenewalLine]:
         lines = yearly_contracts.marked_lines(self.object)
-        yearly_contracts.note_exclusions(lines, heir_for(self.user, self.object.department, self.today), self.today)
+        yearly_contracts.set_exclusions(lines, heir_for(self.user, self.object.department, self.today), self.today)
         return lines
 
     def get_shown_rows(self) -> list[Model]:
@@ -171,7 +171,7 @@ class ApproveRenewalView(PaperApprovalMixin, ActionView):
         return [self.object, *sheets, *drafts]
 
     def get_own_versions(self) -> dict[str, str]:
-        return {"version": yearly_contracts.version_of(self.object, self.lines)}
+        return {"version": yearly_contracts.batch_version_token(self.object, self.lines)}
 
     def respond_stale(self, stale: StalePage) -> HttpResponse:
         """Respond to a stale approval page, also listing changes in the excluded contracts and in the new sheets.
@@ -181,7 +181,7 @@ class ApproveRenewalView(PaperApprovalMixin, ActionView):
         seen = {part.partition(".")[0]: part for part in self.request.POST.get("version", "").split("-")[1:]}
         coming, found = yearly_contracts.changes_of(self.lines, self.today), []
         for line in self.lines:
-            if (was := seen.get(str(line.pk), "")) == yearly_contracts.version_part(line, coming):
+            if (was := seen.get(str(line.pk), "")) == yearly_contracts.line_version_token(line, coming):
                 continue
             new = [(f"{line}　{one.label}", one.before, one.after) for one in coming.get(line.record_id, ())]
             if line.exclusion or was.isdigit():

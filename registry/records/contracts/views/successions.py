@@ -8,7 +8,7 @@ from registry.filing.procedure.later_writes import Remainder
 from registry.records.contracts.services import successions
 from registry.records.contracts.views.partners import affected_context
 from registry.records.models import Partner
-from registry.records.register.current_names import bearing_present_name, naming_successors
+from registry.records.register.current_names import records_moved_to_successors, records_with_current_name
 from registry.records.register.forms.reversals import SuccessionForm, UndoForm, UndoRenameForm
 
 
@@ -54,7 +54,7 @@ class UndoPartnerSuccessionView(PartnerStepView):
     is_destructive = True
 
     def page_context(self, form: UndoForm) -> dict[str, object]:
-        return self.remaining(naming_successors(self.object), "承継先の名称")
+        return self.remaining(records_moved_to_successors(self.object), "承継先の名称")
 
 
 class UndoPartnerRenameView(PartnerStepView):
@@ -65,11 +65,11 @@ class UndoPartnerRenameView(PartnerStepView):
     is_destructive = True
 
     def page_context(self, form: UndoRenameForm) -> dict[str, object]:
-        sheets = bearing_present_name(self.object) if successions.name_before(self.object) else []
+        sheets = records_with_current_name(self.object) if successions.previous_name(self.object) else []
         return self.remaining(sheets, f"名称「{self.object}」")
 
     def get_explanation(self) -> str:
-        before = successions.name_before(self.object)
+        before = successions.previous_name(self.object)
         if not before:
             return successions.NOT_RENAMED
         return f"名称を「{before}」に戻します。現在の名称は、旧名称に残りません。記録票のある課に通知します。"

@@ -27,7 +27,7 @@ from registry.records.contracts.inspections import INSPECTED, Inspection, inspec
 from registry.records.contracts.services import supervision as services
 from registry.records.contracts.supervising import review_start, waiting_row, without_review
 from registry.records.models import OutsourcingVersion, SupervisionEntry, SupervisionFile
-from registry.records.partners.periods import period_on, period_with, periods_of
+from registry.records.partners.periods import period_containing, period_on, periods_of
 from registry.records.proposals.views.base import RecordFormView, records_of
 from registry.records.sheets.kinds import OUTSOURCING, RecordKind, kind_of
 
@@ -67,7 +67,7 @@ class SupervisionView(ListView):
         self.record = self.find(_records(self.kwargs["kind"]))
         attached = Prefetch("files", SupervisionFile.objects.filter(is_removed=False), to_attr="attached")
         self.periods = periods_of(getattr(self.record, "outsourcing_id", None))
-        self.period = period_with(self.periods, self.record.pk)
+        self.period = period_containing(self.periods, self.record.pk)
         self.entries = services.company_entries(self.record, self.periods)
         return self.entries.as_of(self.day).prefetch_related(attached)
 

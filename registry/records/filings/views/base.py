@@ -52,7 +52,7 @@ class RecordCellView(CellView[RecordVersion]):
             except StaleEdit as stale:
                 shown = in_words_of(self.object)
                 self.differences = conflicts.conflicts(form, stale.current, self.question.values, shown)
-                conflicts.refuse(form, stale)
+                conflicts.add_stale_edit_error(form, stale)
 
     def url_after_saving(self, draft: RecordVersion, records: list[RecordVersion]) -> str:
         """Return the URL of the saved cell, or of the paired sheet's data items if the clerk said that

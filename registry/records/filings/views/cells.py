@@ -21,10 +21,10 @@ from registry.records.filings.comments import place_comments
 from registry.records.filings.forms import CellForm
 from registry.records.filings.legacy_buffers import discard_text
 from registry.records.filings.links import sheet_url
-from registry.records.filings.question_groups import CHANGE_DAY, CHOICE, Topic, column_of, find_topic
+from registry.records.filings.question_groups import CHANGE_DAY, CHOICE_PREFIX, Topic, column_of, find_topic
 from registry.records.filings.views.base import RecordCellView, cell_url, filing_url
 from registry.records.interview.duplicates import warn_of_duplicates
-from registry.records.interview.warnings import tell_of_added_sheets, warn_of_sentences, warn_of_spare_sheets
+from registry.records.interview.warnings import announce_added_sheets, warn_of_sentences, warn_of_spare_sheets
 from registry.records.models import Proposal, RecordVersion, ReviewComment
 from registry.records.proposals.services import drafting
 from registry.records.proposals.views.base import PROPOSALS, DraftFormView, records_of
@@ -97,7 +97,7 @@ class AnswerCellView(RecordCellView):
         record = self.object
         topic = self.question.topic
         waiting = record.proposal.comments.filter(state=CommentState.OPEN).with_subjects()
-        names = {topic.cell, *topic.names(record), *(CHOICE + question.key for question in topic.questions)}
+        names = {topic.cell, *topic.names(record), *(CHOICE_PREFIX + question.key for question in topic.questions)}
         if topic.only:
             names.add(CHANGE_DAY)
         own = [comment for comment in waiting if comment.is_about(record) and column_of(comment.field) in names]
@@ -117,7 +117,7 @@ class AnswerCellView(RecordCellView):
         messages.success(request, "保存しました。" if self.is_changed else "変更はありません。")
         warn_of_sentences(request, result)
         records = self.object.proposal.records()
-        tell_of_added_sheets(request, self.records, records)
+        announce_added_sheets(request, self.records, records)
         warn_of_duplicates(request, self.records, records)
         warn_of_spare_sheets(request, self.object, records)
         return self.url_after_saving(self.object, records)

@@ -46,7 +46,7 @@ class ReviseRecordView(RecordFormView, RecordCellView, ChangeView[RecordVersion]
         return find_topic(record, [record], self.request.GET)
 
     @property
-    def known_day(self) -> date | None:
+    def default_change_date(self) -> date | None:
         """The default effective date of the change, or None if there is no obvious one.
 
         An extension starts the day after the record ends. A record that has not begun is changed from its first day.
@@ -70,7 +70,9 @@ class ReviseRecordView(RecordFormView, RecordCellView, ChangeView[RecordVersion]
         return (self.request.method == "POST" or self.refusal is None) and self.topic is not None
 
     def get_question(self) -> ChangeForm:
-        return ChangeForm(self.get_form_kwargs().get("data"), self.object, cast(Topic, self.topic), self.known_day)
+        return ChangeForm(
+            self.get_form_kwargs().get("data"), self.object, cast(Topic, self.topic), self.default_change_date
+        )
 
     def get_back_url(self) -> str:
         return question_url(self.object)

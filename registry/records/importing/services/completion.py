@@ -16,7 +16,7 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from registry.filing.timeline import timeline_of
-from registry.records.importing.services.legacy_import import faults_of
+from registry.records.importing.services.legacy_import import validation_errors
 from registry.records.models import OutsourcingVersion, Proposal, RecordVersion, RenewalLine
 from registry.records.models.renewals import RenewalChoice
 from registry.records.proposals.services.locks import locked_record
@@ -50,7 +50,7 @@ def missing_labels(record: RecordVersion) -> list[str]:
     return [kind_of(record).label_of(name) for name in missing_fields(record)]
 
 
-def open_fields(record: RecordVersion) -> list[str]:
+def completable_fields(record: RecordVersion) -> list[str]:
     """Return the names of the migrated record's blank fields that its department may still fill in."""
     names = [*kind_of(record).editable, *COUNCIL_FIELDS]
     return [name for name in names if name not in _FIXED and _is_blank(record, name)]
@@ -104,12 +104,12 @@ def complete_record(record: RecordVersion, *, values: Mapping[str, Any], lock: i
     record = locked_record(record, actor, ACTION)
     record.check_lock(lock)
     kind, before = kind_of(record), columns_of(record)
-    filled = [name for name in open_fields(record) if not is_empty(values.get(name))]
+    filled = [name for name in completable_fields(record) if not is_empty(values.get(name))]
     if not filled:
         raise DomainError(NOTHING_FILLED_IN)
     for name in filled:
         setattr(record, name, values[name])
-    if faults := faults_of(record, timezone.localdate()):
+    if faults := validation_errors(record, timezone.localdate()):
         raise ValidationError(faults)
     if kind.has_grounds:
         derive_criterion(record, kind.criterion_scope)

@@ -27,13 +27,13 @@ from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.services import one_at_a_time
 from registry.records.importing.activity_lookup import ActivityReference
-from registry.records.importing.record_keys import RecordIndex, content_fields, paper_period, subject_of
+from registry.records.importing.record_keys import RecordIndex, content_fields, printed_period, subject_of
 from registry.records.models import Partner, Proposal
 from registry.records.models.parts import BACKWARDS_WORDS
 from registry.records.partners.locks import lock_partner_names
-from registry.records.partners.names import PartnerBook, names_one_body
+from registry.records.partners.names import PartnerIndex, is_single_organization
 from registry.records.planning.services.activity_transfers import follow_past_transfers
-from registry.records.register.current_names import business_fields
+from registry.records.register.current_names import activity_link_fields
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, RecordKind, kind_of
 from registry.records.sheets.kinds.base import is_empty
 from registry.records.sheets.regimes import derive_criterion
@@ -52,7 +52,7 @@ def bare_consultation_number(text: str) -> str:
     return found[1] if found else text
 
 
-def other_side_field(kind: RecordKind) -> str:
+def other_party_field(kind: RecordKind) -> str:
     """Return the key in `values` for the record's other party: the partner, or the providing activity."""
     return "providing_business" if kind is OUT_OF_PURPOSE else "partner_name"
 
@@ -61,7 +61,7 @@ def values_of(record: Any) -> dict[str, Any]:
     """Return the entries of a stored record's `values` that are not model fields: activities, start, end and
     registration date.
     """
-    start, end = paper_period(record)
+    start, end = printed_period(record)
     if record.valid_to not in (None, kind_of(record).period(record)[1]):
         end = PartialDate.of(record.last_day)  # a change or an end has cut it short
     found = {
@@ -99,7 +99,7 @@ def assign(record: Any, values: Mapping[str, Any]) -> None:
         proposal.department, record.department_name = department, department.sheet_name
     if department := rest.pop("providing_department", None):
         record.providing_department, record.providing_department_name = department, department.sheet_name
-    start, end = paper_period(record)
+    start, end = printed_period(record)
     start, end = rest.pop("start", start), rest.pop("end", end)
     if kind is LINKAGE:
         record.linked_on, record.linked_until = start, end
@@ -122,9 +122,9 @@ def _title(record: Any) -> str:
     return f"{subject}（{other}）"[:200]
 
 
-def faults_of(record: Any, today: date) -> Faults:
+def validation_errors(record: Any, today: date) -> Faults:
     """Validate a migrated record and return its error messages by key in `values`. Runs no query."""
-    faults = _missing_essentials(record) | _date_faults(record, today)
+    faults = _missing_essentials(record) | _date_errors(record, today)
     try:
         # An empty field has nothing to check, and checking the rest is half of an import's time.
         unchecked = {
@@ -144,18 +144,18 @@ def _missing_essentials(record: Any) -> Faults:
     asked = {
         "business": (record.activity_name, "業務の名称"),
         "department": (record.proposal.department_id, "所管課"),
-        other_side_field(kind): (other, "目的外利用させる業務" if kind is OUT_OF_PURPOSE else "相手方の名称"),
+        other_party_field(kind): (other, "目的外利用させる業務" if kind is OUT_OF_PURPOSE else "相手方の名称"),
         "work" if kind is OUTSOURCING else "purpose": (
             content,
             "件名、委託内容、委託理由のいずれか" if kind is OUTSOURCING else "目的",
         ),
-        "start": (paper_period(record)[0], "開始年月日"),
+        "start": (printed_period(record)[0], "開始年月日"),
     }
     return {name: [f"{words}を入力してください。"] for name, (value, words) in asked.items() if is_empty(value)}
 
 
-def _date_faults(record: Any, today: date) -> Faults:
-    start, end = paper_period(record)
+def _date_errors(record: Any, today: date) -> Faults:
+    start, end = printed_period(record)
     faults: Faults = {}
     if end.is_open or (end and start.is_open):
         faults["end"] = ["「以降継続」と終了年月日は、どちらか一方のみ入力してください。"]
@@ -179,12 +179,14 @@ def require_essentials(record: Any) -> None:
 
     Other fields may be empty.
     """
-    if faults := _missing_essentials(record) | _date_faults(record, timezone.localdate()):
+    if faults := _missing_essentials(record) | _date_errors(record, timezone.localdate()):
         raise ValidationError([message for messages in faults.values() for message in messages])
 
 
 @transaction.atomic
-def save_records(records: Sequence[Any], partners: PartnerBook, *, actor: Actor, action: str, reason: str = "") -> None:
+def save_records(
+    records: Sequence[Any], partners: PartnerIndex, *, actor: Actor, action: str, reason: str = ""
+) -> None:
     """Save valid migrated records of one kind, both new and stored, and create the new partners that they name.
 
     The caller must check the permission. The number of queries grows with batches, not with records.
@@ -203,15 +205,17 @@ def save_records(records: Sequence[Any], partners: PartnerBook, *, actor: Actor,
         create_all_as(rows, actor, action=action, reason=reason)
     for rows in ([one.proposal for one in stored], stored):
         save_all_as(rows, actor, action=action, reason=reason)
-    named = {getattr(one, f"{field}_id") for one in records for field in business_fields(kind)}
+    named = {getattr(one, f"{field}_id") for one in records for field in activity_link_fields(kind)}
     follow_past_transfers(actor=actor, activities=named - {None})
 
 
-def _link_partners(records: Sequence[Any], partners: PartnerBook) -> list[Partner]:
+def _link_partners(records: Sequence[Any], partners: PartnerIndex) -> list[Partner]:
     """Set each record's partner from its partner name, and return the partners that are not saved yet."""
     unsaved: dict[uuid.UUID, Partner] = {}
     for record in records:
-        if record.partner_is_open or not (partners.find(record.partner_name) or names_one_body(record.partner_name)):
+        if record.partner_is_open or not (
+            partners.find(record.partner_name) or is_single_organization(record.partner_name)
+        ):
             record.partner = None
             continue
         record.partner = partner = partners.find(record.partner_name) or partners.add(record.partner_name)
@@ -243,11 +247,11 @@ def migrate_record(*, kind: RecordKind, values: Mapping[str, Any], actor: Actor)
     rules.require_action(actor, ACTION)
     today = timezone.localdate()
     record = build(kind, values, token=uuid.uuid4(), today=today)
-    if faults := faults_of(record, today):
+    if faults := validation_errors(record, today):
         raise ValidationError(faults)
     one_at_a_time(record.proposal.department)
     lock_partner_names()
-    partners = PartnerBook()
+    partners = PartnerIndex()
     others = kind.model.objects.filter(activity=record.activity_id, valid_from__isnull=False).select_related("proposal")
     index = RecordIndex(partners)
     for other in others:

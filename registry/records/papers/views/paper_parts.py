@@ -12,7 +12,7 @@ from django.views.decorators.http import require_POST
 
 from nerima_core.common.views import htmx_redirect
 from nerima_core.files.errors import FileRefused
-from nerima_core.files.gate.queries import flagged
+from nerima_core.files.gate.queries import flagged_files
 from nerima_core.organization import rules
 from nerima_core.printing import sheets
 from nerima_core.printing.models import SheetLayout
@@ -39,7 +39,7 @@ def view_attachment(request: HttpRequest, pk: int) -> HttpResponse:
     attachment = rules.find(_ATTACHMENTS, request.user, "view_attachment", pk=pk)
     context = {
         "attachment": attachment,
-        "flagged_files": flagged([attachment.file]),
+        "flagged_files": flagged_files([attachment.file]),
         "proposal": attachment.proposal,
         "papers": (papers := list(attachment.papers.in_use().select_related("paper__proposal__department"))),
         "may_own": {row.pk for row in papers if services.may_own(request.user, row, papers)},

@@ -12,7 +12,7 @@ from django.utils import timezone
 from django.views.decorators.http import require_POST
 
 from nerima_core.common.views import htmx_redirect, render_form
-from nerima_core.files.gate.queries import flagged
+from nerima_core.files.gate.queries import flagged_files
 from nerima_core.history import changes, conflicts
 from nerima_core.history.conflicts import Difference
 from nerima_core.history.errors import StaleEdit
@@ -22,7 +22,7 @@ from nerima_core.printing.models import SheetLayout
 from nerima_core.printing.responses import pdf_response
 from nerima_core.web.service_views import ActionView, ServiceFormView
 from nerima_core.web.word import sheet_word
-from registry.records.interview.unconfirmed import left_for_paper
+from registry.records.interview.unconfirmed import skipped_paper_questions
 from registry.records.models import Paper, PaperAttachment
 from registry.records.papers.composing import heading_of
 from registry.records.papers.forms.papers import CreatePaperForm, PaperForm
@@ -33,7 +33,7 @@ from registry.records.papers.services import papers as services
 from registry.records.papers.services.paper_errata import correct_paper as correct
 from registry.records.papers.services.policies import takes_policies
 from registry.records.papers.sheets import PAPER, layout_of, paper_values
-from registry.records.proposals.views.base import ProposalFormView, chosen_url
+from registry.records.proposals.views.base import ProposalFormView, url_after_save
 from registry.records.register.errata import Erratum, paper_errata
 from registry.records.register.forms.errata import CorrectPaperForm
 from registry.records.review.commenting import comments_on
@@ -57,7 +57,7 @@ def view_paper(request: HttpRequest, pk: int) -> HttpResponse:
         "layout": layout,
         "fragment": sheets.render_fragment(sheets.get(PAPER), paper_values(paper), layout),
         "attachments": attachments,
-        "flagged_files": flagged(line.attachment.file for line in attachments),
+        "flagged_files": flagged_files(line.attachment.file for line in attachments),
         "checklists": with_headings(layout.wording, paper.checklists.all()),
         "errata": _errata(paper, layout) if paper.proposal.status in SETTLED else [],
     }
@@ -115,7 +115,10 @@ class CreatePaperView(ProposalFormView):
 
     def page_context(self, form: Any) -> dict[str, Any]:
         is_draft = self.object.status == Status.DRAFT
-        return super().page_context(form) | {"unanswered": left_for_paper(self.object.records()), "is_draft": is_draft}
+        return super().page_context(form) | {
+            "unanswered": skipped_paper_questions(self.object.records()),
+            "is_draft": is_draft,
+        }
 
 
 def edit_paper(request: HttpRequest, pk: int) -> HttpResponse:
@@ -151,7 +154,9 @@ def _save_paper(request: HttpRequest, paper: Paper) -> HttpResponse:
         else:
             buffering.forget(request.user, paper)
             messages.success(request, "資料を保存しました。")
-            return htmx_redirect(request, chosen_url(request, paper.proposal) or reverse("edit_paper", args=[paper.pk]))
+            return htmx_redirect(
+                request, url_after_save(request, paper.proposal) or reverse("edit_paper", args=[paper.pk])
+            )
     context = _context(paper, layout, form) | {"buffer": None, "differences": stale}
     return render_form(request, "records/edit_paper.html", context, invalid=True)
 
@@ -170,7 +175,7 @@ def _lines(paper: Paper) -> list[PaperAttachment]:
 def _refuse(form: PaperForm, stale: StaleEdit) -> list[Difference]:
     """Somebody saved in between: every box side by side; the next attempt counts from what stands now."""
     current = _PAPERS.get(pk=stale.current.pk)
-    return conflicts.refuse_form(form, stale, PaperForm(current, layout_of(current), None))
+    return conflicts.report_edit_conflict(form, stale, PaperForm(current, layout_of(current), None))
 
 
 def _closed(request: HttpRequest, pk: int, refusal: rules.NotPermitted) -> HttpResponse:

@@ -1,7 +1,8 @@
 """Moves proposals and records along with an activity that is transferred (移管) to another department.
 
 An open proposal that concerns only that activity is refiled under the new department. For all other rows, in any state,
-`registry.activities.transfers.responsible_departments` computes the responsible department and `_follow` stores it.
+`registry.activities.transfers.responsible_departments` computes the responsible department and
+`_store_responsible_departments` stores it.
 Their printed values do not change.
 """
 
@@ -21,10 +22,10 @@ from nerima_core.organization.models.departments import heir_for
 from nerima_core.organization.reassignment import Transferring
 from registry.activities.models import ActivityTransfer
 from registry.activities.transfers.responsible_departments import (
-    heirs_of,
-    line_of,
-    split_heirs,
-    split_heirs_of_each,
+    current_owner_map,
+    department_lineage_ids,
+    owners_after_splits,
+    owners_after_splits_by_activity,
     with_successors,
 )
 from registry.activities.transfers.splits import ACTION, REASON, follow_moved_work
@@ -48,7 +49,7 @@ def follow_transfer(
     """
     if transfer.is_undone:
         _give_back(transfer, write)
-    return list(_follow(transfer.activity_id, heirs, write))
+    return list(_store_responsible_departments(transfer.activity_id, heirs, write))
 
 
 def follow_split(activity: int, heirs: Mapping[int, int], write: WriteContext, **kwargs: object) -> None:
@@ -56,7 +57,7 @@ def follow_split(activity: int, heirs: Mapping[int, int], write: WriteContext, *
 
     The activity's lines in an open renewal batch (年度更新) move to a batch of that successor with the same status.
     """
-    list(_follow(activity, heirs, write))
+    list(_store_responsible_departments(activity, heirs, write))
     batches = RenewalBatch.objects.filter(status__in=OPEN)
     for batch in batches.filter(department__in=heirs).exclude(department__valid_to=None).select_for_update(of=["self"]):
         marked = batch.lines.exclude(choice="")
@@ -64,21 +65,21 @@ def follow_split(activity: int, heirs: Mapping[int, int], write: WriteContext, *
             continue
         same = {name: getattr(batch, name) for name in _KEPT} | {"department_id": heirs[batch.department_id]}
         own = batches.filter(**same).exclude(lines__record__activity=activity).first() or RenewalBatch(**same)
-        _store(own, "lock", own.lock + 1, write)
+        _save_if_changed(own, "lock", own.lock + 1, write)
         for line in going:
-            _store(line, "batch_id", own.pk, write)
+            _save_if_changed(line, "batch_id", own.pk, write)
         batch.lock += 1
         batch.status = batch.status if marked.exists() else BatchStatus.WITHDRAWN
         batch.save_as(write.actor, action=write.action, reason=write.reason)
 
 
-def follow_link(record: RecordVersion, actor: Actor) -> None:
+def reassign_after_activity_link(record: RecordVersion, actor: Actor) -> None:
     """Assign a record of a split department to the successor that has the record's newly linked activity.
 
     If the actor belongs to the other successor, who may have mistyped the number, the move is left to the nightly job.
     """
     if record.activity_id and (owner := record.owner).valid_to:
-        half = split_heirs(record.activity_id).get(owner.pk)
+        half = owners_after_splits(record.activity_id).get(owner.pk)
         if half and heir_for(actor, owner, timezone.localdate()).pk in (half, owner.pk):
             follow_moved_work(WriteContext(actor, ACTION, REASON), record.activity_id)
             record.refresh_from_db()
@@ -93,23 +94,25 @@ def follow_past_transfers(*, actor: Actor, activities: Collection[int] | None = 
     moved = set(ActivityTransfer.objects.completed().values_list("activity", flat=True))
     write = WriteContext(actor, "complete_activity_transfer", "移管した業務の所管課に合わせるため")
     for activity in sorted(moved if activities is None else moved.intersection(activities)):
-        list(_follow(activity, heirs_of(activity), write))
+        list(_store_responsible_departments(activity, current_owner_map(activity), write))
 
 
-def _follow(activity: int, heirs: Mapping[int, int], write: WriteContext) -> Iterator[Proposal | RecordVersion]:
+def _store_responsible_departments(
+    activity: int, heirs: Mapping[int, int], write: WriteContext
+) -> Iterator[Proposal | RecordVersion]:
     """Store the responsible departments from `heirs` on the activity's proposals and records, yielding changed rows."""
     # Proposals come first, because a reopened one is refiled under the new department.
-    for proposal in _naming(activity):
+    for proposal in _locked_proposals_of(activity):
         if activity in (named := {record.activity_id for record in proposal.records(_activity_only)}):
-            heir = heirs.get(proposal.department_id) if len(named) == 1 else _common_half(proposal, named)
-            yield from _store(proposal, "transferred_to_id", heir, write)
+            heir = heirs.get(proposal.department_id) if len(named) == 1 else _common_successor(proposal, named)
+            yield from _save_if_changed(proposal, "transferred_to_id", heir, write)
     for kind in KINDS.values():
         sheets = kind.model.objects.filter(activity=activity).select_related("proposal")
         for record in sheets.select_for_update(of=("self",)).order_by("pk"):
-            yield from _store(record, "transferred_to_id", heirs.get(record.proposal.department_id), write)
+            yield from _save_if_changed(record, "transferred_to_id", heirs.get(record.proposal.department_id), write)
     # Skip drafts: one may name a future provider on purpose, and the transfer has already moved the drafts of its day.
     for use in _uses(activity, heirs.keys()).exclude(status__in=_IN_THE_DEPARTMENT):
-        yield from _store(use, "providing_department_id", heirs[use.providing_department_id], write)
+        yield from _save_if_changed(use, "providing_department_id", heirs[use.providing_department_id], write)
 
 
 def _activity_only(sheets: QuerySet) -> QuerySet:
@@ -120,9 +123,9 @@ def _activity_only(sheets: QuerySet) -> QuerySet:
     return sheets.select_related(None).select_related("replaces").only("activity", "position", "replaces__proposal")
 
 
-def _common_half(proposal: Proposal, activities: set[int | None]) -> int | None:
+def _common_successor(proposal: Proposal, activities: set[int | None]) -> int | None:
     """Return the pk of the split department's successor that has all of `activities`, or None if no single one has."""
-    heirs = split_heirs_of_each([one for one in activities if one is not None])
+    heirs = owners_after_splits_by_activity([one for one in activities if one is not None])
     halves = {one.get(proposal.department_id) for one in heirs.values()}
     return halves.pop() if len(halves) == 1 else None
 
@@ -134,16 +137,16 @@ def _give_back(transfer: ActivityTransfer, write: WriteContext) -> None:
     """
     activity, takers = transfer.activity_id, with_successors(transfer.target)
     entered = transfer.entered_at
-    givers = line_of(transfer.source, timezone.localdate())
-    filed = _naming(activity).filter(department__in=takers)
-    rows = [(one, "department_id") for one in filed if not carries_another(one, activity, takers, transfer.on)]
+    givers = department_lineage_ids(transfer.source, timezone.localdate())
+    filed = _locked_proposals_of(activity).filter(department__in=takers)
+    rows = [(one, "department_id") for one in filed if not has_other_activity(one, activity, takers, transfer.on)]
     for row, column in [*rows, *((use, "providing_department_id") for use in _uses(activity, takers))]:
         trail = row.history.filter(history_date__lt=entered).order_by("history_id")
         if (before := trail.values_list(column, flat=True).last()) not in takers:
-            _store(row, column, before if before in givers else transfer.source_id, write)
+            _save_if_changed(row, column, before if before in givers else transfer.source_id, write)
 
 
-def _naming(activity: int) -> QuerySet[Proposal]:
+def _locked_proposals_of(activity: int) -> QuerySet[Proposal]:
     """Return a locking QuerySet of the proposals, in any state, that have or had a record of the activity."""
     sheets = (kind.model.objects.filter(activity=activity).values("proposal") for kind in KINDS.values())
     return Proposal.objects.filter(reduce(or_, (Q(pk__in=rows) for rows in sheets))).select_for_update().order_by("pk")
@@ -155,7 +158,7 @@ def _uses(activity: int, departments: Collection[int]) -> QuerySet:
     return rows.select_for_update().order_by("pk")
 
 
-def _store(row: Any, column: str, value: int | None, write: WriteContext) -> list[Any]:
+def _save_if_changed(row: Any, column: str, value: int | None, write: WriteContext) -> list[Any]:
     """Set `column` to `value` and save the row if that changes it. Return `[row]` if it was saved, otherwise `[]`."""
     if getattr(row, column) == value:
         return []
@@ -170,7 +173,7 @@ def proposals_of(activity: int, departments: Collection[int], on: date) -> Query
     return Proposal.objects.filter(has_sheet, department__in=departments, status__in=UNDECIDED).order_by("pk")
 
 
-def carries_another(proposal: Proposal, activity: int, departments: Collection[int], on: date) -> bool:
+def has_other_activity(proposal: Proposal, activity: int, departments: Collection[int], on: date) -> bool:
     """Return whether the proposal has a record of an activity other than `activity`."""
     return any(record.activity_id != activity for record in proposal.records())
 

@@ -19,7 +19,7 @@ from registry.filing.procedure.undo_effects import Effect, named
 from registry.filing.procedure.version_writes import validate_and_save
 from registry.records.models import OutOfPurposeUseVersion, Proposal, RecordVersion
 from registry.records.proposals.services.locks import lock_proposal, lock_record
-from registry.records.proposals.services.notifications import is_renaming, notify_of_business
+from registry.records.proposals.services.notifications import is_renaming, notify_of_activity
 from registry.records.proposals.services.steps import move
 from registry.records.proposals.services.telling import tell_department
 from registry.records.register.services.validity import take_back_force
@@ -32,12 +32,12 @@ _BEFORE_THE_COUNCIL = (Status.SCHEDULED, Status.DECIDED, Status.REPORTED, Status
 
 def register_effects() -> None:
     """Register how undoing an activity's registration or abolition affects records. Called once at startup."""
-    undo_effects.register(ACTIVITIES.undo_registration, _of_registration)
-    undo_effects.register(ACTIVITIES.undo_abolition, _of_abolition)
+    undo_effects.register(ACTIVITIES.undo_registration, _registration_undo_effects)
+    undo_effects.register(ACTIVITIES.undo_abolition, _abolition_undo_effects)
     later_writes.ROUTE_PREFIXES.update({kind.model: kind for kind in KINDS.values()})
 
 
-def _of_registration(version: ActivityVersion) -> Iterator[Effect]:
+def _registration_undo_effects(version: ActivityVersion) -> Iterator[Effect]:
     """Yield the effects on records of undoing this activity registration.
 
     Undoing a renaming notifies the departments. Undoing the first registration unlinks the records that had waited for
@@ -47,7 +47,7 @@ def _of_registration(version: ActivityVersion) -> Iterator[Effect]:
         text = f"業務「{version.replaces}」の「{version}」への名称の変更が取り消されました。"
         yield Effect(
             "記録票にこの業務を記載している課に、名称が元に戻ることを通知します。",
-            lambda write: notify_of_business(version.activity_id, text, actor=write.actor),
+            lambda write: notify_of_activity(version.activity_id, text, actor=write.actor),
         )
     if not version.is_first:
         return
@@ -91,7 +91,7 @@ def _unlink(sheet: RecordVersion, number: str, write: WriteContext) -> None:
     validate_and_save(sheet, write, activity=None, activity_number=number, lock=sheet.lock + 1)
 
 
-def _of_abolition(last: ActivityVersion) -> Iterator[Effect]:
+def _abolition_undo_effects(last: ActivityVersion) -> Iterator[Effect]:
     for proposal in _bulk_ends(last):
         records = proposal.records()
         alone = "終了を残す場合は、「廃止のみを取り消す」を選択してください。"

@@ -17,8 +17,8 @@ from nerima_core.organization.models import Department
 from registry.activities.models import Activity, ActivityVersion
 from registry.activities.services import create_activity
 from registry.records.models import OutOfPurposeUseVersion, Proposal
-from registry.records.planning.registrations import Unlinked, unlinked
-from registry.records.planning.services.activity_transfers import follow_link
+from registry.records.planning.registrations import UnlinkedGroup, unlinked_groups
+from registry.records.planning.services.activity_transfers import reassign_after_activity_link
 from registry.records.proposals.services.locks import lock_proposal
 from registry.records.register.services.amending import correct_record
 from registry.records.sheets.kinds import KINDS, kind_of, sheet_name
@@ -43,22 +43,22 @@ def start_registration(
 def link_activity(proposal: Proposal, *, sheet: str, activity: str, actor: Actor) -> Proposal:
     """Link a group of the proposal's unlinked records to the chosen registered activity.
 
-    `sheet` is the `sheet_key` of a group from `unlinked`, and `activity` is a primary key. Raises DomainError, and
-    whatever `correct_record` raises.
+    `sheet` is the `sheet_key` of a group from `unlinked_groups`, and `activity` is a primary key. Raises DomainError,
+    and whatever `correct_record` raises.
     """
     proposal = lock_and_authorize(proposal, actor, ACTION)
-    for group in unlinked(proposal, proposal.records(), actor):
+    for group in unlinked_groups(proposal, proposal.records(), actor):
         for version in group.linkable:
             if (sheet_key(group), str(version.activity_id)) == (sheet, activity):
                 _link(group, version, actor)
-                follow_link(group.sheets[0], actor)
+                reassign_after_activity_link(group.sheets[0], actor)
                 return proposal
     raise DomainError(
         "この業務は関連付けできません。関連付けが済んでいるか、内容が変更されています。案件の手順を確認してください。"
     )
 
 
-def sheet_key(group: Unlinked) -> str:
+def sheet_key(group: UnlinkedGroup) -> str:
     """Return a key for the group's first record that includes its lock counter, so that a stale page links nothing."""
     sheet = group.sheets[0]
     return f"{kind_of(sheet).code}:{sheet.pk}:{sheet.lock}"
@@ -67,7 +67,7 @@ def sheet_key(group: Unlinked) -> str:
 def link_registered(version: ActivityVersion, actor: Actor, **kwargs: Any) -> None:
     """Handle `activity_registered`: link the same-named records in the proposal that started the registration."""
     for proposal in map(lock_proposal, Proposal.objects.filter(new_activity=version.activity_id)):
-        for group in unlinked(proposal, proposal.records(), actor):
+        for group in unlinked_groups(proposal, proposal.records(), actor):
             if version in group.linkable and name_key(group.name) == name_key(version.name):
                 # A failed link must not undo the registration. The step stays open, and its button shows the reason.
                 with suppress(DomainError, ValidationError), transaction.atomic():
@@ -91,7 +91,7 @@ def number_sheets(activity: Activity, write: WriteContext, **kwargs: Any) -> Non
             side_effects.report(f"{sheet_name(sheet)}の業務登録番号")
 
 
-def _link(group: Unlinked, version: ActivityVersion, actor: Actor) -> None:
+def _link(group: UnlinkedGroup, version: ActivityVersion, actor: Actor) -> None:
     if group.has_taken_effect and not rules.may(actor, "correct_record"):
         raise DomainError(localize("効力発生日が確定した記録票は、情報公開課が関連付けます。照会で依頼してください。"))
     for sheet in group.sheets:

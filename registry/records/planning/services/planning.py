@@ -43,7 +43,7 @@ def start_proposal(plan: Plan, *, title: str, actor: Actor) -> Proposal:
     if codes := [code for code in found if code in Proposal.CODE_LISTS["further_procedures"]]:
         proposal.further_procedures = codes
         proposal.save_as(actor, action="create_proposal")
-    known = _known(plan) | {"subject": contract_title(title)}
+    known = _prefilled_values(plan) | {"subject": contract_title(title)}
     for kind in plan.kinds:
         values = _of_kind(kind, known) | {"answers": _answers(plan, kind)}
         drafting.begin_record(proposal, kind, plan.activity, actor, values)
@@ -63,13 +63,13 @@ def _answers(plan: Plan, kind: RecordKind) -> dict[str, list[str]]:
         "cloud": plan.uses_cloud is False and "no",
         "connects": plan.connects is False and "no",
         "handover": plan.connects and "line",
-        "persons": plan.persons != UNKNOWN and stored_answers.OWN + plan.persons.label,
+        "persons": plan.persons != UNKNOWN and stored_answers.OTHER_TEXT_PREFIX + plan.persons.label,
     }
     asked = {one.key for one in questions_for(kind.code)}
     return {key: [code] for key, code in given.items() if code and key in asked}
 
 
-def _known(plan: Plan) -> dict[str, Any]:
+def _prefilled_values(plan: Plan) -> dict[str, Any]:
     values: dict[str, Any] = {"activity_name": plan.activity_name, "partner_name": plan.partner_name}
     if plan.start:
         values |= {"linked_on": plan.start, "continues_from" if plan.start.is_open else "period_from": plan.start}

@@ -14,7 +14,7 @@ from nerima_core.web.double_submit import create_once
 from nerima_core.web.error_handling import errors_to_form
 from registry.records.models import Partner
 from registry.records.planning.deadlines import Deadlines
-from registry.records.planning.forms import QuestionsForm, StartProposalForm, intentions
+from registry.records.planning.forms import QuestionsForm, StartProposalForm, intention_choices
 from registry.records.planning.procedures import further_procedures, open_sheets
 from registry.records.planning.services import planning
 from registry.records.sheets.kinds import KINDS
@@ -37,7 +37,7 @@ def find_procedures(request: HttpRequest) -> HttpResponse:
     else:
         form = QuestionsForm(initial=request.GET.dict() | {"kind": request.GET.getlist("kind")}, **options)
     context = {"form": form, "partners": Partner.objects.values_list("name", flat=True)}
-    context["kinds"] = [KINDS[code] for code, _ in intentions()]
+    context["kinds"] = [KINDS[code] for code, _ in intention_choices()]
     return render_form(request, "records/find_procedures.html", context, invalid=form.is_bound)
 
 

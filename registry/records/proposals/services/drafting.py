@@ -19,11 +19,15 @@ from registry.activities.models import ActivityVersion
 from registry.filing.checkbox_explanations import drop_unticked
 from registry.filing.timeline import timeline_of
 from registry.records.models import Proposal, RecordVersion
-from registry.records.partners.replacements import follow_partner
-from registry.records.planning.services.activity_transfers import follow_link
+from registry.records.partners.replacements import apply_partner_change
+from registry.records.planning.services.activity_transfers import reassign_after_activity_link
 from registry.records.proposals.services.locks import lock_proposal, locked_record
-from registry.records.proposals.services.titles import follow_sheets, title_of_contract, was_typed_at_start
-from registry.records.register.running_periods import follow_period
+from registry.records.proposals.services.titles import (
+    has_original_custom_title,
+    title_of_contract,
+    update_suggested_title,
+)
+from registry.records.register.running_periods import update_period_began
 from registry.records.sheets.contract_titles import contract_title
 from registry.records.sheets.kinds import RecordKind, kind_of
 from registry.records.states import Status
@@ -80,7 +84,7 @@ def add_records(
     proposal = lock_and_authorize(proposal, actor, "add_record")
     before = proposal.records()
     added = [begin_record(proposal, kind, activity, actor) for activity in list(activities) or [None]]
-    follow_sheets(proposal, before, [*before, *added], actor)
+    update_suggested_title(proposal, before, [*before, *added], actor)
     return added
 
 
@@ -144,7 +148,7 @@ def edit_record(
     own, linked = {name: values[name] for name in kind.editable if name in values}, record.activity_id
     _write(record, own if answers is None else own | {"answers": answers}, actor, partner_change)
     if record.activity_id != linked:
-        follow_link(record, actor)
+        reassign_after_activity_link(record, actor)
     return record
 
 
@@ -162,9 +166,9 @@ def _write(record: RecordVersion, values: dict[str, Any], actor: Actor, partner_
         setattr(record, name, value)
     _follow_day(record)
     drop_unticked(record, saved, kind_of(record).explanations)
-    follow_partner(record, saved, partner_change)
+    apply_partner_change(record, saved, partner_change)
     kind_of(record).derive(record)
-    follow_period(record)
+    update_period_began(record)
     if (after := _columns(record)) == before:
         return
     if not all(map(looks_same, before.values(), after.values(), strict=False)):
@@ -181,7 +185,7 @@ def _write(record: RecordVersion, values: dict[str, Any], actor: Actor, partner_
     if record.position > 1 and record.activity_name != saved.activity_name:
         records = record.proposal.records()
         earlier = [saved if sheet == record else sheet for sheet in records]
-        follow_sheets(lock_proposal(record.proposal), earlier, records, actor)
+        update_suggested_title(lock_proposal(record.proposal), earlier, records, actor)
 
 
 def _follow_day(record: RecordVersion) -> None:
@@ -203,7 +207,7 @@ def _follow_subject(record: RecordVersion, old: str, new: str, actor: Actor) -> 
     is_named_alike = old[:room] + suffix in (proposal.title, contract_title(proposal.title))
     records = proposal.records()
     is_named_alike = is_named_alike or proposal.title == title_of_contract(old, records)
-    if not record.is_change and was_typed_at_start(proposal):
+    if not record.is_change and has_original_custom_title(proposal):
         return
     if is_named_alike and all(sibling.position > record.position for sibling in _siblings_of(record)):
         title = title_of_contract(new, records)[:room] + suffix
@@ -221,5 +225,5 @@ def remove_record(record: RecordVersion, *, actor: Actor) -> RecordVersion:
     """記録票の取りやめ: the sheet leaves the draft; it is withdrawn, not deleted."""
     record = locked_record(record, actor, "remove_record")
     records = record.proposal.records()
-    follow_sheets(record.proposal, records, [sheet for sheet in records if sheet != record], actor)
+    update_suggested_title(record.proposal, records, [sheet for sheet in records if sheet != record], actor)
     return record.store_as(actor, action="remove_record", status=Status.WITHDRAWN)

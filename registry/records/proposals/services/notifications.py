@@ -18,8 +18,8 @@ from registry.records.models import Partner
 from registry.records.models.record_versions import OWNER
 from registry.records.register.current_names import (
     has_other_address,
-    naming_businesses,
-    naming_partners,
+    records_with_activities,
+    records_with_partners,
     with_predecessors,
 )
 from registry.records.sheets.kinds import KINDS, OUT_OF_PURPOSE
@@ -43,7 +43,7 @@ def notify(departments: Iterable[Department], text: str, url: str, *, actor: Act
 def notify_of_partner(partner: Partner, text: str, *, actor: Actor, also: Iterable[QuerySet] = ()) -> None:
     """Notify the departments whose current records name `partner` or a predecessor of it, or are in `also`."""
     partners = with_predecessors([partner])
-    records = [naming_partners(kind, partners) for kind in KINDS.values() if kind is not OUT_OF_PURPOSE]
+    records = [records_with_partners(kind, partners) for kind in KINDS.values() if kind is not OUT_OF_PURPOSE]
     notify(_departments([*records, *also]), f"{text}{_SHEETS_STAY}", partner.get_absolute_url(), actor=actor)
 
 
@@ -60,9 +60,9 @@ def notify_of_partner_address(partner: Partner, before: str, *, actor: Actor) ->
         notify_of_partner(partner, text, actor=actor)
 
 
-def notify_of_business(activity: int, text: str, *, actor: Actor) -> None:
+def notify_of_activity(activity: int, text: str, *, actor: Actor) -> None:
     """Notify the departments whose current records name the activity, as their own or as the providing activity."""
-    records = [naming_businesses(kind, [activity]) for kind in KINDS.values()]
+    records = [records_with_activities(kind, [activity]) for kind in KINDS.values()]
     url = reverse("view_impact", args=["activity", activity])
     notify(_departments(records), f"{text}{_SHEETS_STAY}", url, actor=actor)
 
@@ -73,14 +73,14 @@ def is_renaming(version: ActivityVersion) -> bool:
     return before is not None and name_key(before.name) != name_key(version.name)
 
 
-def notify_of_business_name(version: ActivityVersion, actor: Actor, **kwargs: Any) -> None:
+def notify_of_activity_name(version: ActivityVersion, actor: Actor, **kwargs: Any) -> None:
     """Handle `activity_registered`: if the version renames the activity, notify the departments whose
     records name it.
     """
     before: Any = version.replaces
     if version.valid_from and is_renaming(version):
         text = f"業務「{before.name}」の名称が、{format_date(version.valid_from)}から「{version.name}」になります。"
-        notify_of_business(version.activity_id, text, actor=actor)
+        notify_of_activity(version.activity_id, text, actor=actor)
 
 
 def _departments(records: Collection[QuerySet[Any]]) -> QuerySet[Department]:

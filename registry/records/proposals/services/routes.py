@@ -11,7 +11,7 @@ from django.utils import timezone
 from nerima_core.common import regime
 from nerima_core.organization import features
 from registry.records.models import Ground, RecordVersion
-from registry.records.proposals.wording import reworded
+from registry.records.proposals.wording import adapt_to_municipality
 from registry.records.sheets.kinds import kind_of
 from registry.records.states import Route
 
@@ -41,7 +41,11 @@ def offered_routes(record: RecordVersion, form_date: date) -> dict[Route, str]:
     if record.is_end:
         return {Route.REPORT: _TELL_END, Route.CONSULTATION: _ASK_END} if by_kind else _under_the_act(_END)
     if not kind_of(record).has_grounds:
-        return {Route.CONSULTATION: reworded(_ASK_BY_KIND[kind_of(record).code])} if by_kind else _under_the_act(_NEW)
+        return (
+            {Route.CONSULTATION: adapt_to_municipality(_ASK_BY_KIND[kind_of(record).code])}
+            if by_kind
+            else _under_the_act(_NEW)
+        )
     if Ground.COUNCIL in record.grounds and (by_kind or _is_anybody_asked()):
         return {Route.CONSULTATION: "根拠が「審議会事項」のため、審議会に諮問します。"}
     if Ground.PREAPPROVED in record.grounds:

@@ -16,7 +16,7 @@ from nerima_core.notices.models import Notice
 from nerima_core.organization.locks import lock_and_authorize
 from registry.activities.models import ActivityVersion
 from registry.filing.procedure.owner_check import require_same_owner
-from registry.filing.states import ActivityStatus
+from registry.filing.states import FilingStatus
 from registry.records.linked_contracts.services import pair_sheets
 from registry.records.models import Confirmation, OutOfPurposeUseVersion, Partner, Proposal, RecordVersion
 from registry.records.partners.links import link_partner, suggested_partner, with_partners
@@ -83,7 +83,7 @@ def _require_registered(records: list[RecordVersion]) -> None:
     named = [record.activity_id for record in records if record.activity_id]
     if (
         first := ActivityVersion.objects.filter(activity__in=named, replaces=None)
-        .exclude(activity__versions__status=ActivityStatus.REGISTERED)
+        .exclude(activity__versions__status=FilingStatus.REGISTERED)
         .first()
     ):
         raise DomainError(

@@ -114,7 +114,7 @@ def _submit(
     proposal.form_date = proposal.form_date or on  # a return does not make a filing late
     records = proposal.records()
     require_complete(records)
-    approval = paper_approvals.required_of(actor, action, proposal, on_paper)
+    approval = paper_approvals.required_paper_approval(actor, action, proposal, on_paper)
     proposal.paper_approved_on = approval.day if approval else None
     return hand_in(proposal, records, proposal.form_date, actor=actor, action=action, note=str(approval or ""))
 

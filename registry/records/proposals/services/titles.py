@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from nerima_core.history.write_context import Actor
 from registry.records.models import OutsourcingVersion, Proposal, RecordVersion
-from registry.records.sheets.contract_titles import is_suggested
+from registry.records.sheets.contract_titles import is_suggested_title
 from registry.records.sheets.kinds import OUTSOURCING, kind_of
 
 _LONGEST = 200
@@ -20,24 +20,24 @@ def title_of_contract(subject: str, records: Sequence[RecordVersion]) -> str:
     return subject[: _LONGEST - len(note)] + note
 
 
-def follow_sheets(
+def update_suggested_title(
     proposal: Proposal, before: Sequence[RecordVersion], after: Sequence[RecordVersion], actor: Actor
 ) -> None:
     """Retitle a locked draft whose records changed from `before` to `after`, if it still has the suggested title."""
-    title = offered_title(after)
-    if title and title != proposal.title and proposal.title == offered_title(before):
+    title = suggested_title(after)
+    if title and title != proposal.title and proposal.title == suggested_title(before):
         proposal.store_as(actor, action="edit_proposal", title=title, lock=proposal.lock + 1)
 
 
-def was_typed_at_start(proposal: Proposal) -> bool:
+def has_original_custom_title(proposal: Proposal) -> bool:
     """Return whether the proposal's title was entered by a user at creation and has never changed.
 
     Such a title is also its contract's first subject (件名), but is not updated when that subject changes.
     """
-    return not is_suggested(proposal.title) and not proposal.history.exclude(title=proposal.title).exists()
+    return not is_suggested_title(proposal.title) and not proposal.history.exclude(title=proposal.title).exists()
 
 
-def offered_title(records: Sequence[RecordVersion]) -> str:
+def suggested_title(records: Sequence[RecordVersion]) -> str:
     activities = list(dict.fromkeys(record.activity_name for record in records if record.activity_name))
     if not activities:
         return ""

@@ -26,7 +26,7 @@ def records_of(kind: RecordKind) -> QuerySet:
     return kind.model.objects.select_related("proposal__department__parent", *kind.related)
 
 
-def chosen_url(request: HttpRequest, proposal: Proposal) -> str:
+def url_after_save(request: HttpRequest, proposal: Proposal) -> str:
     """Return the URL to go to after saving, from the POSTed `then`: "proposal" or a local path. Otherwise return ""."""
     then = request.POST.get("then", "")
     if then == "proposal":

@@ -14,7 +14,7 @@ from nerima_core.exchange.states import by_number
 from nerima_core.organization import rules
 from nerima_core.organization.department_names import full_name_of
 from nerima_core.search.queries import matches
-from nerima_core.web.columns import Column, ColumnKind, extra_column, state_column, words_column
+from nerima_core.web.columns import Column, ColumnKind, extra_column, state_column, text_list_column
 from nerima_core.web.filters import OWN, ChipFilter, SearchFilter, SelectFilter
 from nerima_core.web.lists import ListView
 from nerima_core.web.routes import link_to
@@ -26,7 +26,7 @@ from registry.records.models.renewals import RenewalChoice, RenewalLine
 from registry.records.proposals.late_filings import MARK, was_filed_late
 from registry.records.proposals.sheet_counts import with_sheet_counts
 from registry.records.register import narrowing
-from registry.records.register.current_names import with_present_names
+from registry.records.register.current_names import with_current_names
 from registry.records.register.flows import with_sides
 from registry.records.register.hits import PROPOSAL
 from registry.records.register.responsible_departments import holder_on, with_holders
@@ -69,7 +69,7 @@ class ProposalListView(ListView):
             expression=full_name_of(PROPOSAL_OWNER),
             kind=ColumnKind.CHOICE,
         ),
-        words_column("記録票", _numbers_of_sheets, kind=ColumnKind.TEXT),
+        text_list_column("記録票", _numbers_of_sheets, kind=ColumnKind.TEXT),
         Column("提出日", "form_date", "num"),
         state_column(expression=_STATE, choices=dict(Status.choices) | {"returned": "差戻し"}),
         record_columns.notes_column(lambda proposal: [MARK] if proposal.is_late else []),
@@ -152,7 +152,7 @@ class RecordListView(RegisterListView):
 
     def with_details(self, rows: QuerySet) -> QuerySet:
         rows = with_holders(rows, self.day)
-        return with_present_names(rows, self.kind, self.today).annotate(filed_on=F("proposal__form_date"))
+        return with_current_names(rows, self.kind, self.today).annotate(filed_on=F("proposal__form_date"))
 
     def get_columns(self) -> list[Column]:
         """With the state, where not all are in force."""

@@ -22,12 +22,12 @@ from registry.records.filings.comments import place_comments
 from registry.records.filings.links import sheet_url
 from registry.records.interview.question_definitions import page_url
 from registry.records.interview.services import add_missing_sheet
-from registry.records.interview.steps import first_awaited
+from registry.records.interview.steps import first_unfinished_sheet
 from registry.records.models import Proposal, ReviewComment
 from registry.records.papers import clauses
 from registry.records.planning import procedures
 from registry.records.planning.registration_steps import registration_steps
-from registry.records.planning.registrations import unlinked
+from registry.records.planning.registrations import unlinked_groups
 from registry.records.proposals import mentions
 from registry.records.proposals.forms.proposals import (
     AddRecordsForm,
@@ -37,7 +37,7 @@ from registry.records.proposals.forms.proposals import (
 from registry.records.proposals.late_filings import late_filing
 from registry.records.proposals.presenting import cards, trail_subjects
 from registry.records.proposals.progress import ProposalProgress, open_actions
-from registry.records.proposals.self_approvals import self_approver, self_approver_of, submission, writer_of
+from registry.records.proposals.self_approvals import author_name, self_approver, self_approver_of, submission
 from registry.records.proposals.services import drafting
 from registry.records.proposals.views.base import PROPOSALS, CommentedFormView, DraftFormView, ProposalFormView
 from registry.records.review.inquiring import of_file
@@ -66,7 +66,7 @@ def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
     may_edit = "edit_proposal" in rights
     sheets = cards(request.user, records)
     unsaved = buffering.unsaved(request.user, [*records, *papers]) if may_edit else []
-    waiting, is_own = unlinked(proposal, records, request.user), _is_own(request.user, proposal)
+    waiting, is_own = unlinked_groups(proposal, records, request.user), _is_own(request.user, proposal)
     registrations = registration_steps(proposal, records, waiting, request.user, rights)
     told = proposal.comments.filter(state=CommentState.OPEN).with_subjects() if proposal.return_reason else []
     placed = place_comments(proposal, [*records, *papers], told)
@@ -79,10 +79,10 @@ def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
         "papers": papers,
         "late": late_filing(proposal, records),
         "may_explain": "explain_late_filing" in rights,
-        "writer": writer_of(proposal),
+        "writer": author_name(proposal),
         "self_approver": self_approver_of(proposal),
         "steps": ProposalProgress(proposal, sheets, papers, unsaved, rights, registrations, placed).steps(),
-        "further": procedures.noted_for(proposal, records, waiting, request.user) if is_own else [],
+        "further": procedures.procedure_reminders(proposal, records, waiting, request.user) if is_own else [],
         "may_edit": may_edit,
         "earlier_parts": earlier_parts(request.user, records),
         "inquiries": of_file(request.user, proposal, records),
@@ -209,7 +209,7 @@ class AddRecordView(ProposalFormView):
     def get_next_url(self, result: Any) -> Any:
         if self.is_offered:
             return reverse("resume_proposal", args=[self.object.pk])
-        awaited = first_awaited(result, self.object.records())
+        awaited = first_unfinished_sheet(result, self.object.records())
         if awaited and any(map(missing_fields, result)):
             return page_url(awaited)
         return sheet_url(result[0])

@@ -24,7 +24,7 @@ from registry.filing.sheets.lines import PlacedComment, SheetLine
 from registry.filing.views.filing import FilingView, HandOnView
 from registry.filing.views.review import ReviewView, review_view
 from registry.records.contracts.yearly_contracts import approval_in_batch, holding_batch
-from registry.records.filings.comments import OWN, own_reason, wordings_of
+from registry.records.filings.comments import PROPOSAL_LINE_PREFIX, commentable_texts, return_reason_without_comments
 from registry.records.filings.legacy_buffers import unsaved_text
 from registry.records.filings.links import question_url, sheet_url
 from registry.records.filings.pages import filing_of, labels_of
@@ -149,7 +149,7 @@ class HandOnProposalView(ProposalFilingView, HandOnView):
         return bool(self.proposal.return_reason) and super().has_open_comments()
 
     def get_return_reason(self) -> str:
-        return own_reason(self.proposal, self.comments)
+        return return_reason_without_comments(self.proposal, self.comments)
 
     @property
     def shown_record(self) -> RecordVersion | None:
@@ -208,10 +208,10 @@ class ProposalReviewView(ProposalFilingView, ReviewView):
     def save_comment(self, line: SheetLine, own: PlacedComment | None, text: str) -> None:
         shown = self.filing.shown
         part: Part = self.proposal
-        if not line.key.startswith(OWN):
+        if not line.key.startswith(PROPOSAL_LINE_PREFIX):
             part = shown.paper if isinstance(shown, PaperSheet) else cast(RecordSheet, shown).record
-        name = cast(ReviewComment, own.comment).field if own else line.key.removeprefix(OWN)
-        place = Place(name, line.label, wordings_of(part).get(name, line.text))
+        name = cast(ReviewComment, own.comment).field if own else line.key.removeprefix(PROPOSAL_LINE_PREFIX)
+        place = Place(name, line.label, commentable_texts(part).get(name, line.text))
         comment_on_proposal(self.proposal, part=part, places=[place], texts={name: text}, actor=self.user)
 
 

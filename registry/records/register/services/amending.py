@@ -13,18 +13,18 @@ from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.organization.models.departments import heir_for
 from registry.filing.timeline import timeline_of
 from registry.records.importing.services.legacy_import import require_essentials
-from registry.records.interview.stored_answers import lasting
+from registry.records.interview.stored_answers import inheritable_answers
 from registry.records.models import Proposal, RecordVersion
 from registry.records.models.parts import ChangeKind, WithPartner, WithPeriod
 from registry.records.models.record_versions import end_in_effect, under_way
-from registry.records.partners.links import follow_correction
-from registry.records.planning.services.activity_transfers import follow_link
+from registry.records.partners.links import relink_corrected_partner
+from registry.records.planning.services.activity_transfers import reassign_after_activity_link
 from registry.records.proposals.services.drafting import create_proposal
 from registry.records.proposals.services.errors import Ended
 from registry.records.proposals.services.locks import locked_record
 from registry.records.proposals.services.routes import offered_routes
 from registry.records.register import facts
-from registry.records.register.running_periods import carry_period, follow_period
+from registry.records.register.running_periods import carry_period, update_period_began
 from registry.records.register.services.errata import (
     CARRY,
     carry_into_change,
@@ -81,11 +81,11 @@ def add_change(
     draft = copy_for_change(record, proposal, position=position)
     if starts_on is not None:
         set_start(draft, starts_on)
-        facts.take(draft, facts.outdated([draft], timezone.localdate())[0])
+        facts.apply_new_values(draft, facts.outdated([draft], timezone.localdate())[0])
     kind_of(record).derive(draft)
     if starts_on is not None and isinstance(draft, WithPeriod):
         draft.change_kind = ChangeKind.DATED
-        follow_period(draft)
+        update_period_began(draft)
     return draft.store_as(actor, action=action, reason=reason)
 
 
@@ -97,7 +97,7 @@ def copy_for_change(record: RecordVersion, proposal: Proposal, *, position: int)
         proposal=proposal,
         position=position,
         replaces=record,
-        answers=lasting(record.answers),
+        answers=inheritable_answers(record.answers),
         **{kind.identity: getattr(record, kind.identity)},
         **{name: getattr(record, name) for name in kind.editable},
     )
@@ -179,9 +179,9 @@ def correct_record(
     was_offered = route in offered_routes(record, record.proposal.form_date)
     stored = copy(record)
     fill_in(record, values, before)
-    follow_correction(record, stored, partner_change, WriteContext(actor, "correct_record", reason))
+    relink_corrected_partner(record, stored, partner_change, WriteContext(actor, "correct_record", reason))
     kind_of(record).derive(record)
-    follow_period(record)
+    update_period_began(record)
     record.route = route  # the office's choice at the acceptance; what is written suggests another at most
     if was_offered and route not in offered_routes(record, record.proposal.form_date):
         raise DomainError("正誤では、手続区分が変わる根拠に訂正できません。変更の案件を作成してください。")
@@ -195,7 +195,7 @@ def correct_record(
     carry_into_change(record, changed, before, actor=actor, reason=reason)
     if not START_FIELDS.isdisjoint(changed):
         carry_period(record, WriteContext(actor, CARRY, reason))
-    follow_link(record, actor)
+    reassign_after_activity_link(record, actor)
     if set(changed) - kind_of(record).slips:
         announce_correction(record)
     return record

@@ -20,8 +20,8 @@ from registry.records.models import RecordVersion
 from registry.records.proposals.services.locks import lock_record
 from registry.records.proposals.services.notifications import notify
 from registry.records.register import facts
-from registry.records.register.current_names import naming_businesses
-from registry.records.register.table_history import Trail
+from registry.records.register.current_names import records_with_activities
+from registry.records.register.table_history import TableHistory
 from registry.records.sheets.kinds import KINDS, kind_of
 from registry.records.states import UNDECIDED
 
@@ -38,7 +38,9 @@ def follow_move(
     """
     changed = defaultdict(list)
     for kind in KINDS.values():
-        if sheets := _coming(naming_businesses(kind, [activity]) if activity else kind.model.objects.all()):
+        if sheets := _not_yet_begun(
+            records_with_activities(kind, [activity]) if activity else kind.model.objects.all()
+        ):
             for sheet, values in _new_values(sheets, entered_at):
                 row = lock_record(sheet)
                 vars(row).update(values, lock=row.lock + 1)
@@ -58,7 +60,7 @@ def cancellation_note(change: OrganizationChange, user: User, **kwargs: object) 
     after = {name_key(tie.after.full_name): tie.after_id for tie in ties}
     found, titles = [], []
     for kind in KINDS.values() if after else ():
-        for sheet in _coming(kind.model.objects.all()):
+        for sheet in _not_yet_begun(kind.model.objects.all()):
             provider = getattr(sheet, "providing_department_name", ""), getattr(sheet, "providing_department_id", 0)
             sides = [(sheet.department_name, sheet.owner.pk), provider]
             if any(after.get(name_key(name), pk) != pk for name, pk in sides):
@@ -68,7 +70,7 @@ def cancellation_note(change: OrganizationChange, user: User, **kwargs: object) 
     return f"{words}取り消すと、改正前の課の記載に改め、所管課に通知します。" if found else ""
 
 
-def _coming(rows: QuerySet) -> list[RecordVersion]:
+def _not_yet_begun(rows: QuerySet) -> list[RecordVersion]:
     today = timezone.localdate()
     rows = rows.filter(Q(valid_from=None, status__in=UNDECIDED) | Q(valid_from__gt=today, is_superseded=False))
     rows = rows.select_related("proposal__department", "proposal__transferred_to", "transferred_to").order_by("pk")
@@ -86,22 +88,22 @@ def _new_values(
     kind, today = kind_of(sheets[0]), timezone.localdate()
     names = _FIELDS.intersection(kind.editable)
     stored = [{name: getattr(sheet, name) for name in names} for sheet in sheets]
-    trail = Trail(kind.model.history.filter(id__in=[sheet.pk for sheet in sheets]), "action", *names)
+    trail = TableHistory(kind.model.history.filter(id__in=[sheet.pk for sheet in sheets]), "action", *names)
     for sheet, name in product(sheets, names):
-        setattr(sheet, name, getattr(_typed(trail.rows[sheet.pk], name), name))
+        setattr(sheet, name, getattr(_last_user_write(trail.rows[sheet.pk], name), name))
     outdated = facts.outdated(sheets, today)
     if entered_at and any(outdated):
         eve = entered_at - timedelta.resolution
         for sheet, found, before in zip(sheets, outdated, facts.outdated(sheets, today, eve), strict=True):
             for name in names & found.keys():
-                if found[name] == before.get(name) and _typed(trail.rows[sheet.pk], name).history_date <= eve:
+                if found[name] == before.get(name) and _last_user_write(trail.rows[sheet.pk], name).history_date <= eve:
                     found[name] = getattr(trail.at(sheet.pk, eve), name)
     for sheet, was, found in zip(sheets, stored, outdated, strict=True):
         if (values := {name: found.get(name, getattr(sheet, name)) for name in names}) != was:
             yield sheet, values
 
 
-def _typed(rows: list[Row], name: str) -> Row:
+def _last_user_write(rows: list[Row], name: str) -> Row:
     """Return the history row in which the field was last written by something other than `follow_move`."""
     writes = [new for old, new in pairwise(rows) if getattr(old, name) != getattr(new, name) and new.action != ACTION]
     return [rows[0], *writes][-1]

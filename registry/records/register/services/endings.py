@@ -15,7 +15,7 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import SYSTEM, Actor
 from nerima_core.organization import rules
 from nerima_core.web.tasks import reminders
-from registry.records.linked_contracts.sheets import paired_sheet, refusal_of_pair
+from registry.records.linked_contracts.sheets import paired_sheet, paired_sheet_errors
 from registry.records.models import EndingAnswer, LinkageVersion, PeriodEnd, RecordVersion, ReminderDay
 from registry.records.models.about import column_of
 from registry.records.proposals.services.locks import locked_record
@@ -83,7 +83,7 @@ def answer_ending(record: RecordVersion, *, note: str, day: date, actor: Actor, 
             "この記録票には、今後満了する期間がありません。終了するときは、終了の案件を作成してください。"
         )
     if with_pair and (other := ending_with(record)):
-        with refusal_of_pair(other):
+        with paired_sheet_errors(other):
             _end_with(other, record.last_day, note, actor)
     return let_run_out(record, note, actor, "answer_ending")
 

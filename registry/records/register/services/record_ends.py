@@ -22,7 +22,7 @@ from nerima_core.organization.models import Department, Role
 from nerima_core.organization.models.departments import heir_for
 from registry.activities.models import ActivityVersion
 from registry.filing.timeline import timeline_of
-from registry.records.linked_contracts.sheets import lasting_beyond, paired_among, refusal_of_pair
+from registry.records.linked_contracts.sheets import paired_among, paired_sheet_errors, paired_sheet_lasting_beyond
 from registry.records.models import Proposal, RecordVersion
 from registry.records.proposals.services.drafting import begin_file, create_proposal
 from registry.records.proposals.services.errors import NotInForce
@@ -68,8 +68,8 @@ def end_record(
     department = heir_for(actor, record.owner, timezone.localdate())
     proposal = create_proposal(title=title, department=department, actor=actor)
     _add_ends(proposal, [record], ends_on, reason, actor, "end_record")
-    if with_pair and (other := lasting_beyond(record, ends_on)):
-        with refusal_of_pair(other):
+    if with_pair and (other := paired_sheet_lasting_beyond(record, ends_on)):
+        with paired_sheet_errors(other):
             add_end(locked_record(other, actor, "end_record"), proposal, 2, ends_on, reason, actor, "end_record")
     return proposal
 

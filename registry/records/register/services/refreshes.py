@@ -29,7 +29,7 @@ def refresh_record(record: RecordVersion, *, actor: Actor) -> RecordVersion:
         raise DomainError("反映する内容はありません。記録票は、最新の内容です。")
     labels = "、".join(one.label for one in facts.changes(record, values))
     proposal, name = record.proposal, record.activity_name
-    facts.take(record, values)
+    facts.apply_new_values(record, values)
     if (title := facts.retitled(proposal.title, name, record.activity_name)) != proposal.title:
         proposal.store_as(actor, action=ACTION, title=title, lock=proposal.lock + 1)
     record.lock += 1

@@ -20,7 +20,7 @@ from registry.records.models import Confirmation, EndingAnswer, OutOfPurposeUseV
 from registry.records.partners.periods import first_day_of
 from registry.records.partners.undecided_partners import FIELDS as NAMING
 from registry.records.proposals.services.locks import lock_record, locked_record
-from registry.records.proposals.services.titles import follow_sheets
+from registry.records.proposals.services.titles import update_suggested_title
 from registry.records.register.services.amending import require_latest
 from registry.records.register.services.endings import answer_of
 from registry.records.register.services.errata import carry_into_change, columns_of
@@ -56,7 +56,7 @@ def undo_record_removal(record: Any, *, reason: str, actor: Actor) -> Any:
             )
         require_latest(record.replaces, revived=record)
     others = record.proposal.records()
-    follow_sheets(record.proposal, others, sorted([*others, record], key=lambda sheet: sheet.position), actor)
+    update_suggested_title(record.proposal, others, sorted([*others, record], key=lambda sheet: sheet.position), actor)
     record.status = Status.DRAFT
     return record.store_as(actor, action="undo_record_removal", reason=reason, lock=record.lock + 1)
 
@@ -90,7 +90,7 @@ def undo_ending_answer(record: Any, *, reason: str, actor: Actor) -> PeriodEnd:
     return end.store_as(actor, action="undo_ending_answer", reason=reason, answer=EndingAnswer.NONE, note="")
 
 
-def filled_in(record: Any, undo: str) -> dict[str, Any]:
+def undoable_fields(record: Any, undo: str) -> dict[str, Any]:
     """Return the fields last written by the step that `undo` reverses, each mapped to its earlier blank value.
 
     It takes one query.
@@ -117,7 +117,7 @@ def undo_contract(record: Any, *, names: Collection[str], reason: str, actor: Ac
     others = _named_with(record) if "partner_name" in names else []
     emptied = _empty(record, "undo_contract", names, reason, actor)
     for other in map(lock_record, others):
-        blanks = filled_in(other, "undo_contract")
+        blanks = undoable_fields(other, "undo_contract")
         if "partner_name" in blanks:
             _empty(other, "undo_contract", [name for name in NAMING if name in names and name in blanks], reason, actor)
             side_effects.report(f"{kind_of(other).label}の相手方")
@@ -145,7 +145,7 @@ def undo_completion(record: Any, *, names: Collection[str], reason: str, actor: 
 
 
 def _empty(record: Any, undo: str, names: Collection[str], reason: str, actor: Actor) -> Any:
-    kind, before, blanks = kind_of(record), columns_of(record), filled_in(record, undo)
+    kind, before, blanks = kind_of(record), columns_of(record), undoable_fields(record, undo)
     chosen = list(names)
     period = kind.period(record)
     if not chosen or not set(chosen) <= set(blanks):

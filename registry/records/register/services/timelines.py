@@ -20,7 +20,7 @@ from registry.filing.duplicates import is_nearly_same
 from registry.filing.procedure.version_writes import validate_and_save
 from registry.filing.timeline import Content, Merge, Plan, Timeline, Version, lasting, timeline_of
 from registry.records.interview import stored_answers
-from registry.records.linked_contracts.sheets import go_together, other_versions
+from registry.records.linked_contracts.sheets import is_active_pair, paired_versions
 from registry.records.models import Proposal, RecordVersion
 from registry.records.models.record_versions import end_in_effect, under_way
 from registry.records.partners.names import bare_name
@@ -36,7 +36,7 @@ from registry.records.register.services.revisions import START_FIELDS
 from registry.records.review.comparing import between, text_of
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING, RecordKind
 from registry.records.states import WAITING, Route, Status
-from registry.records.surveys.services.corrections import follow_period
+from registry.records.surveys.services.corrections import update_survey_scope
 
 _DAY = timedelta(days=1)
 _REPEATED_STARTS = ("linked_on", "period_began", "contract_from")
@@ -56,7 +56,7 @@ def _with_answers(values: dict[str, Any], version: Version, old: Version, new: s
     return others if answers == stored_answers.read(version.answers) else others | {"answers": answers}
 
 
-class Sheets(Timeline):
+class RecordTimeline(Timeline):
     """The Timeline of one kind of record, which merges, moves, cancels and ends its versions."""
 
     rank, revise, endings, end, names_last_day = 2, "revise_record", ("end_record",), "終了", True
@@ -81,7 +81,7 @@ class Sheets(Timeline):
     def content(self, version: RecordVersion) -> Content:
         names = (name for name in self.kind.editable if name not in {*START_FIELDS, *self.kind.not_copied})
         values = {one.attname: one.value_from_object(version) for one in map(self.model._meta.get_field, names)}
-        return values | {"answers": stored_answers.lasting(version.answers)}
+        return values | {"answers": stored_answers.inheritable_answers(version.answers)}
 
     def rebased(self, change: Version, base: Version) -> dict[str, Any]:
         values = super().rebased(change, base)
@@ -163,11 +163,11 @@ class Sheets(Timeline):
         starts.
         """
         found = []
-        for version in other_versions(plan.version):
+        for version in paired_versions(plan.version):
             for other in timeline_of(version).plans([version], date.min):
                 both_begin = not (plan.version.is_change or version.is_change)
                 is_alike = other.is_end == plan.is_end and (other.day == plan.day or both_begin)
-                if is_alike and go_together(plan.version, version, plan.day):
+                if is_alike and is_active_pair(plan.version, version, plan.day):
                     found.append(other)
         return found
 
@@ -179,7 +179,7 @@ class Sheets(Timeline):
         return {name: day for name, day in ends.items() if plan.is_start and day and day >= plan.day}
 
     def follow_correction(self, plan: Plan, write: WriteContext) -> None:
-        follow_period(plan.version, write)
+        update_survey_scope(plan.version, write)
 
     def adapt(self, taken: dict[str, Any], before: Version, version: Version, new: Content) -> dict[str, Any]:
         """Return the values from `taken` that the later `version` can actually take in a merge.

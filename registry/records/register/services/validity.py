@@ -17,12 +17,12 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.notices.models import Notice
 from registry.activities.models import Activity
-from registry.activities.transfers.responsible_departments import heirs_of
+from registry.activities.transfers.responsible_departments import current_owner_map
 from registry.filing.procedure.version_writes import validate_and_save
 from registry.filing.timeline import CARRY, timeline_of
 from registry.records.models import RecordVersion
 from registry.records.models.record_versions import end_in_effect
-from registry.records.partners.name_changes import follow_event, record_event
+from registry.records.partners.name_changes import record_partner_change, sync_partner_change
 from registry.records.proposals.services.errors import (
     ChangeTooEarly,
     ChangeTooLate,
@@ -61,7 +61,7 @@ def put_into_force(record: RecordVersion, *, actor: Actor, action: str, reason: 
     if record.activity_id is not None:
         Activity.objects.select_for_update().filter(pk=record.activity_id).first()
     # The sheet may have been given its activity only after that was transferred.
-    heirs = heirs_of(record.activity_id) if record.activity_id is not None else {}
+    heirs = current_owner_map(record.activity_id) if record.activity_id is not None else {}
     record.transferred_to_id = heirs.get(record.proposal.department_id)
     require_only_one(record, start, own_end)
     replaced, ended, later, merges = record.replaces, ended_on(record), [], []
@@ -73,7 +73,7 @@ def put_into_force(record: RecordVersion, *, actor: Actor, action: str, reason: 
         end = _until(replaced, start, ended)
         if not replaced.is_superseded:
             _end_on(replaced, end, actor=actor, action=action, reason=reason)
-    follow_partner_event = follow_event if record.valid_from else record_event
+    follow_partner_event = sync_partner_change if record.valid_from else record_partner_change
     record.valid_from = start
     record.valid_to = _until(record, following and following.valid_from, ended)
     record.is_superseded = record.valid_to == start
@@ -98,7 +98,7 @@ def realign(record: RecordVersion, write: WriteContext) -> None:
         _end_on(row, end, actor=write.actor, action=write.action, reason=write.reason)
         for held in (one for one in (record, record.replaces) if one == row):
             held.valid_to, held.is_superseded = row.valid_to, row.is_superseded
-    follow_event(next((row for row in rows if row == record), record), write)
+    sync_partner_change(next((row for row in rows if row == record), record), write)
 
 
 def leave_line(record: RecordVersion, write: WriteContext) -> RecordVersion | None:

@@ -30,7 +30,7 @@ class AnswerEndingView(RecordFormView):
             "facts": facts(record),
             "days_left": Countdown.to(record.last_day, self.today) if in_force and record.last_day else None,
             "is_due": self.kwargs["kind"] is OUTSOURCING
-            and yearly_contracts.due(yearly_contracts.candidates(self.today).filter(pk=record.pk), self.today),
+            and yearly_contracts.due(yearly_contracts.renewal_candidates(self.today).filter(pk=record.pk), self.today),
             "answer": endings.answer_of(record),
             "may_revise": in_force and rules.may_on(self.user, "revise_record", record),
         }

@@ -24,7 +24,7 @@ from registry.records.models import RecordVersion
 from registry.records.models.grounds import NumberData, SensitiveData
 from registry.records.models.parts import GROUND_CODES
 from registry.records.proposals import late_filings
-from registry.records.register.current_names import renamed_business, renamed_partner
+from registry.records.register.current_names import renamed_activity, renamed_partner
 from registry.records.register.hits import state_of
 from registry.records.register.responsible_departments import holder_name, holder_on, provider_name
 from registry.records.sheets.data_categories import UNCONFIRMED
@@ -82,7 +82,7 @@ def _route_and_number(record: Any) -> str:
     return record.get_route_display() + (f" 第{record.consultation_number}号" if record.consultation_number else "")
 
 
-def _business(label: str, link: Any = False) -> Column:
+def _activity_column(label: str, link: Any = False) -> Column:
     return Column(label, str, link=link, expression="activity_name")
 
 
@@ -104,7 +104,7 @@ _PERIOD = Column(
 _ROUTE = Column("手続区分", _route, expression="route", export_label="経路")
 COLUMNS = {
     LINKAGE.code: [
-        _business("業務の名称", link_to(LINKAGE.view_page)),
+        _activity_column("業務の名称", link_to(LINKAGE.view_page)),
         _NUMBER,
         _department("所管課名"),
         Column("相手方", "partner_name"),
@@ -112,7 +112,7 @@ COLUMNS = {
         Column("審議会", _council, "num", expression="council_date"),
     ],
     OUT_OF_PURPOSE.code: [
-        _business("利用する業務", link_to(OUT_OF_PURPOSE.view_page)),
+        _activity_column("利用する業務", link_to(OUT_OF_PURPOSE.view_page)),
         _department("利用する課"),
         Column("提供する業務", "providing_activity_name"),
         _department("提供する課", "providing_department_name"),
@@ -125,7 +125,7 @@ COLUMNS = {
             kind=ColumnKind.TEXT,
             expression=Coalesce(NullIf("subject", Value("")), Left("work", _NAMED), output_field=CharField()),
         ),
-        _business("業務の名称"),
+        _activity_column("業務の名称"),
         _NUMBER,
         _department("所管課名"),
         Column("委託先", "partner_name"),
@@ -133,7 +133,7 @@ COLUMNS = {
         Column("手続区分", _route_and_number, "nowrap", expression="route", export_label="経路"),
     ],
     PROVISION.code: [
-        _business("提供する業務", link_to(PROVISION.view_page)),
+        _activity_column("提供する業務", link_to(PROVISION.view_page)),
         _NUMBER,
         _department("提供する課"),
         Column("提供先", "partner_name"),
@@ -238,8 +238,8 @@ def notes_column(notes: Callable[[Any], list[str]]) -> Column:
 
 def _notes(record: Any) -> list[str]:
     names = {
-        "現在の業務名": renamed_business(record),
-        "現在の提供業務名": renamed_business(record, "providing_activity"),
+        "現在の業務名": renamed_activity(record),
+        "現在の提供業務名": renamed_activity(record, "providing_activity"),
     }
     if hasattr(record, "partner_now"):
         names |= {"現在の相手方名": renamed_partner(record), "承継先": record.successor_name}

@@ -11,7 +11,7 @@ from nerima_core.web.service_views import ServiceFormView
 from registry.activities.models import ActivityVersion
 from registry.filing.states import UNDECIDED
 from registry.filing.timeline import timeline_of
-from registry.records.linked_contracts.sheets import lasting_beyond
+from registry.records.linked_contracts.sheets import paired_sheet_lasting_beyond
 from registry.records.proposals.views.base import CommentedFormView, RecordFormView, records_of
 from registry.records.register.forms.record_ends import EditEndForm, EndActivityRecordsForm, EndRecordForm
 from registry.records.register.services import record_ends
@@ -30,7 +30,9 @@ class EndRecordView(RecordFormView):
     opens_result = True
 
     def form_options(self) -> dict[str, Any]:
-        return {"other": lasting_beyond(self.object, max(self.today, self.object.valid_from or self.today))}
+        return {
+            "other": paired_sheet_lasting_beyond(self.object, max(self.today, self.object.valid_from or self.today))
+        }
 
     @property
     def entry_title(self) -> str:

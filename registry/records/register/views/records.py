@@ -21,7 +21,7 @@ from nerima_core.printing import output, sheets
 from nerima_core.printing.responses import pdf_response
 from nerima_core.web.service_views import ActionView
 from registry.activities.consistency import queries as misfits
-from registry.filing.plan_changes.change_menu import Menu, Option, actions_of, change_menu
+from registry.filing.plan_changes.change_menu import Menu, MenuOption, change_menu, change_menu_actions
 from registry.filing.timeline import timeline_of
 from registry.records.consistency_rules import ChangedFacts
 from registry.records.contracts.services import contracts
@@ -64,11 +64,19 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
     marks = request.GET.get("changes") == "1"
     history = RecordHistory(versions.values())
     entries = changes.entries([record]) if vars(record)["was_amended"] else []
-    actions = [*actions_of(timeline_of(record)), "correct_record", "complete_record", "supervision", "record_contract"]
-    allowed = rules.allowed(request.user, [*actions, "confirm_data_categories", *reversals.actions_of(record)], record)
+    actions = [
+        *change_menu_actions(timeline_of(record)),
+        "correct_record",
+        "complete_record",
+        "supervision",
+        "record_contract",
+    ]
+    allowed = rules.allowed(
+        request.user, [*actions, "confirm_data_categories", *reversals.possible_undo_actions(record)], record
+    )
     if record.is_superseded:
-        allowed &= {*actions_of(timeline_of(record)), "supervision"}
-    undos = reversals.offered(record, allowed, entries, today)
+        allowed &= {*change_menu_actions(timeline_of(record)), "supervision"}
+    undos = reversals.available_undo_actions(record, allowed, entries, today)
     found = misfits.marks(request.user, record, today)
     changed = [one.misfit for one in found if isinstance(one.misfit.rule, ChangedFacts) and not one.misfit.dismissal]
     has_begun = record.valid_from is not None and record.valid_from <= today
@@ -147,7 +155,7 @@ def _menu(user: Any, record: RecordVersion, versions: Any, allowed: set[str], un
             found.options[position] = option._replace(step=f"{option.step}（{partner}）")
     if "undo_ending_answer" in undos:
         found.options.append(
-            Option("終了せずに続ける", "「終了する」の回答の取消し", its.url(record, "undo_ending_answer"))
+            MenuOption("終了せずに続ける", "「終了する」の回答の取消し", its.url(record, "undo_ending_answer"))
         )
     return found
 
@@ -155,8 +163,11 @@ def _menu(user: Any, record: RecordVersion, versions: Any, allowed: set[str], un
 def _contract_fields(record: RecordVersion) -> dict[str, list[str]]:
     """What is still to be entered of an outsourcing's contract, by stage."""
     if not (isinstance(record, OutsourcingVersion) and contracts.has_contract(record)):
-        return {"signing": contracts.open_at_signing(record)} if may_be_named(record) else {}
-    return {"signing": contracts.open_at_signing(record), "ending": contracts.open_fields(record, contracts.ENDING)}
+        return {"signing": contracts.missing_signing_fields(record)} if may_be_named(record) else {}
+    return {
+        "signing": contracts.missing_signing_fields(record),
+        "ending": contracts.empty_contract_fields(record, contracts.ENDING),
+    }
 
 
 def print_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse:
@@ -204,5 +215,5 @@ class CorrectRecordView(RecordFormView):
         return self.call_service(values=form.values(), partner_change=partner_answer(form), **given)
 
     def compare(self, form: Any, conflict: StaleEdit) -> list[Difference]:
-        conflicts.refuse(form, conflict)
+        conflicts.add_stale_edit_error(form, conflict)
         return conflicts.conflicts(form, conflict.current, form._meta.fields, in_words_of(conflict.current))

@@ -19,7 +19,7 @@ from registry.records.sheets.stale import in_words_of
 from registry.records.states import Status
 
 
-def actions_of(record: Any) -> tuple[str, ...]:
+def possible_undo_actions(record: Any) -> tuple[str, ...]:
     """Return the undo and consent actions that the record's state allows. Only these need a permission check."""
     is_use = kind_of(record) is OUT_OF_PURPOSE
     possible = {
@@ -35,14 +35,16 @@ def actions_of(record: Any) -> tuple[str, ...]:
     return tuple(action for action, is_possible in possible.items() if is_possible)
 
 
-def offered(record: Any, allowed: Collection[str], entries: Iterable[HistoryEntry], today: date) -> set[str]:
+def available_undo_actions(
+    record: Any, allowed: Collection[str], entries: Iterable[HistoryEntry], today: date
+) -> set[str]:
     """Return the `allowed` undo and consent actions that have something to act on.
 
     `entries` is the record's history.
     """
-    found, taken = set(allowed) & set(actions_of(record)), {entry.action for entry in entries}
+    found, taken = set(allowed) & set(possible_undo_actions(record)), {entry.action for entry in entries}
     for undo, step in reversals.FILLED_BY.items():
-        if undo in found and not (step in taken and reversals.filled_in(record, undo)):
+        if undo in found and not (step in taken and reversals.undoable_fields(record, undo)):
             found.remove(undo)
     if "undo_ending_answer" in found and answer_of(record) is None:
         found.remove("undo_ending_answer")
@@ -130,7 +132,7 @@ class UndoContractView(UndoView):
         record, shown = self.object, in_words_of(self.object)
         lines = {
             name: f"{kind_of(record).label_of(name)}：{shown(name, getattr(record, name))}"
-            for name in reversals.filled_in(record, self.undo)
+            for name in reversals.undoable_fields(record, self.undo)
         }
         return {"choices": [(name, Truncator(line).chars(60)) for name, line in lines.items()]}
 

@@ -31,25 +31,25 @@ REASONS = {
 }
 
 
-def chosen_for(record: RecordVersion) -> list[RecordKind]:
+def kinds_required_by_choices(record: RecordVersion) -> list[RecordKind]:
     """Return the other record kinds that the record's selected interview choices require."""
-    asked = (one for one in questions_of(record) if one.called_kinds)
+    asked = (one for one in questions_of(record) if one.required_kinds)
     chosen = (one.choices[code] for one in asked for code in one.answer(record) if code in one.choices)
     return [KINDS[one.calls_for] for one in chosen if one.calls_for]
 
 
-def called_for(record: RecordVersion) -> Iterator[RecordKind]:
+def required_kinds(record: RecordVersion) -> Iterator[RecordKind]:
     """Yield the other record kinds that the record's selected choices require or, failing those, its
     free text implies.
     """
-    yield from chosen_for(record)
-    for question in (one for one in questions_of(record) if one.called_kinds):
+    yield from kinds_required_by_choices(record)
+    for question in (one for one in questions_of(record) if one.required_kinds):
         answer = question.answer(record)
-        if question.choices.keys().isdisjoint(answer) and _speaks_of_it(record, question.own_words(answer)):
-            yield from (KINDS[code] for code in question.called_kinds)
+        if question.choices.keys().isdisjoint(answer) and _mentions_cloud_or_line(record, question.own_words(answer)):
+            yield from (KINDS[code] for code in question.required_kinds)
 
 
-def _speaks_of_it(record: RecordVersion, own: str) -> bool:
+def _mentions_cloud_or_line(record: RecordVersion, own: str) -> bool:
     texts = [own, text_of(record, Facet.SCOPE, Facet.FORM, Facet.MEASURES), getattr(record, "use_forms_other", "")]
     _, words = _SAID_IN[kind_of(record).code]
     return any(told(words, one) and not told(_DENIED, one) for one in sentences(folded("\n".join(texts))))
@@ -81,7 +81,7 @@ def _missing_sheets(reading: Reading) -> Finding | None:
     missing = {
         kind.code: record
         for record in reading.records
-        for kind in called_for(record)
+        for kind in required_kinds(record)
         if is_missing(kind, record, reading.records)
     }
     if not missing:

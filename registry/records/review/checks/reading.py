@@ -13,7 +13,7 @@ from django.urls import reverse
 
 from nerima_core.common.row_fields import RowsField
 from registry.records.interview import question_definitions
-from registry.records.interview.unconfirmed import Unconfirmed, confirmed_part, says_unknown, unconfirmed_of
+from registry.records.interview.unconfirmed import Unconfirmed, confirmed_part, has_unconfirmed_sentence, unconfirmed_of
 from registry.records.models import Paper, Proposal, RecordVersion
 from registry.records.partners.replacements import changes_partner
 from registry.records.register.services.revisions import START_FIELDS
@@ -148,7 +148,7 @@ class Reading:
     @cached_property
     def settled(self) -> set[str]:
         """The codes of rules, and the parts, that choices have answered."""
-        return question_definitions.settled(self.records)
+        return question_definitions.answered_checks(self.records)
 
     @cached_property
     def unconfirmed(self) -> list[Unconfirmed]:
@@ -156,7 +156,7 @@ class Reading:
         found = [one for record in self.records for one in unconfirmed_of(record, self.records)]
         for one in self.papers:
             url = reverse("edit_paper", args=[one.paper.pk])
-            for key in (key for key, text in one.sections.items() if says_unknown(text)):
+            for key in (key for key, text in one.sections.items() if has_unconfirmed_sentence(text)):
                 found.append(Unconfirmed(f"資料の{one.headings.get(key, key)}", "", f"{url}#id_text_{key}"))
         return [one for at, one in enumerate(found) if one.label not in {other.label for other in found[:at]}]
 

@@ -17,7 +17,7 @@ from registry.records.register.services.revisions import UNTOUCHED, is_untouched
 from registry.records.register.services.validity import end_problems, require_later, require_none_of, require_room
 from registry.records.sheets.kinds import is_judged_by_act, kind_of
 from registry.records.sheets.kinds.base import OTHERS
-from registry.records.sheets.legal_grounds import foreign_problems, ground_problems, open_families
+from registry.records.sheets.legal_grounds import allowed_families, foreign_problems, ground_problems
 from registry.records.states import UNDECIDED
 
 
@@ -94,7 +94,7 @@ def _of_the_grounds(record: RecordVersion) -> Iterator[str]:
     under_act = is_judged_by_act(record)
     foreign = [code for code in record.grounds if (code in CURRENT_GROUNDS) != under_act]
     if foreign and under_act:
-        article = open_families(record)[0].title
+        article = allowed_families(record)[0].title
         yield f"令和5年4月1日からの根拠は、{article}の中から選択してください。旧条例の根拠は選択できません。"
     elif foreign:
         yield "令和5年3月31日までの根拠は、旧条例の中から選択してください。法第69条の適用前です。"

@@ -10,16 +10,16 @@ from registry.records.contracts.copied_terms import copied_term_remarks
 from registry.records.interview.question_definitions import questions
 from registry.records.models import ActGround, RecordVersion
 from registry.records.models.parts import WithPartner
-from registry.records.partners.names import names_several
+from registry.records.partners.names import lists_several_companies
 from registry.records.register.services.validity import is_barred
 from registry.records.sheets.data_categories import NUMBER_WORDS, SENSITIVE_WORDS, UNCONFIRMED, items_of
 from registry.records.sheets.kinds import is_judged_by_act, kind_of
 from registry.records.sheets.legal_grounds import (
     BETWEEN_ORGANS,
+    allowed_families,
     foreign_problems,
     ground_problems,
     is_same_organ,
-    open_families,
     seems_number_data,
 )
 from registry.records.sheets.regimes import CRITERIA_CLOSED, Successor, successors
@@ -32,7 +32,7 @@ def remarks(record: RecordVersion) -> list[str]:
     found += copied_term_remarks(record)
     if record.status in UNDECIDED and record.valid_from is None and not record.is_end:
         found += _denied_categories(record)
-        if names_several(getattr(record, "partner_name", "")):
+        if lists_several_companies(getattr(record, "partner_name", "")):
             found.append(
                 "相手方が複数入力されています。検査や証明書は相手方ごとに管理するため、"
                 "ここには1者を入力し、他の相手方は「記録票を追加」から入力してください。"
@@ -56,7 +56,7 @@ def successor_grounds(record: RecordVersion) -> list[Successor]:
         return []
     found = successors(record.grounds, kind.act_grounds)
     # They are all of 法第69条, which does not hold for every record.
-    return found if found and open_families(record)[0].grounds == kind.act_grounds else []
+    return found if found and allowed_families(record)[0].grounds == kind.act_grounds else []
 
 
 def _denied_categories(record: RecordVersion) -> Iterator[str]:
@@ -98,7 +98,7 @@ def _of_the_grounds(record: RecordVersion) -> Iterator[str]:
 def _of_the_organs(record: RecordVersion) -> Iterator[str]:
     """法第69条第2項第2号 holds within one 実施機関, and 第3号 between two."""
     grounds, partner = getattr(record, "grounds", ()), "".join(getattr(record, "partner_name", "").split())
-    if ActGround.INTERNAL in grounds and BETWEEN_ORGANS in open_families(record):
+    if ActGround.INTERNAL in grounds and BETWEEN_ORGANS in allowed_families(record):
         yield BETWEEN_ORGANS.rule
     if ActGround.PUBLIC_BODY in grounds and partner and _is_of_own_organ(partner, record.proposal.department):
         yield (

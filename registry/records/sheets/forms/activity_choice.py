@@ -15,7 +15,7 @@ from registry.records.sheets.kinds import kind_of
 UNREGISTERED = "new"
 
 
-def offer_activities(form: forms.ModelForm) -> None:
+def add_activity_select(form: forms.ModelForm) -> None:
     """Replace the form's activity number field with a select of activities.
 
     The name is entered only for an unregistered activity.

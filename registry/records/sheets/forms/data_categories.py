@@ -19,7 +19,7 @@ _HELP = {
 }
 
 
-def ask_for_categories(form: Any) -> None:
+def set_up_category_fields(form: Any) -> None:
     """Give the form's sensitive data and My Number fields an "unconfirmed" (未確認) choice and
     explanatory help text.
     """
@@ -51,5 +51,5 @@ class DataCategoriesForm(OptimisticLockForm):
 
     def __init__(self, *args: Any, record: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        ask_for_categories(self)
+        set_up_category_fields(self)
         show_suggestions(self, record)

@@ -10,9 +10,9 @@ from nerima_core.common.validators import reason_text
 from nerima_core.web.forms import ECHO, textarea_widget
 from registry.activities.forms import checked_number
 from registry.filing.checkbox_explanations import clean_explanations
-from registry.records.partners.questions import ask_in_correction
-from registry.records.proposals.wording import reworded
-from registry.records.sheets.forms.data_categories import ask_for_categories
+from registry.records.partners.questions import add_correction_partner_question
+from registry.records.proposals.wording import adapt_to_municipality
+from registry.records.sheets.forms.data_categories import set_up_category_fields
 from registry.records.sheets.kinds import RecordKind, kind_of
 from registry.records.sheets.kinds.base import find_activity
 
@@ -51,15 +51,15 @@ class RecordForm(ProjectModelForm):
         super().__init__(*args, **kwargs)
         self.fields["lock"].initial = self.instance.lock
         for field in self.fields.values():
-            field.help_text = reworded(str(field.help_text))
-        ask_for_categories(self)
+            field.help_text = adapt_to_municipality(str(field.help_text))
+        set_up_category_fields(self)
         if asks_reason:
             self.fields["reason"] = forms.CharField(
                 label="正誤の理由", widget=textarea_widget(3), validators=[reason_text]
             )
             self.fields["evidence"] = evidence_field()
             if "partner_name" in self.fields:
-                ask_in_correction(self, self.instance)
+                add_correction_partner_question(self, self.instance)
 
     def clean_activity_number(self) -> str:
         """業務登録番号: any of the four spellings, kept as typed."""

@@ -35,7 +35,7 @@ def announce_correction(record: RecordVersion) -> None:
             tell(user, mailable(words), row.sheet.get_absolute_url())
 
 
-def follow_period(record: RecordVersion, write: WriteContext) -> None:
+def update_survey_scope(record: RecordVersion, write: WriteContext) -> None:
     """Update the record's survey rows, so that it counts only for the years in which it was in force.
 
     Closed surveys are included. The answers are kept.

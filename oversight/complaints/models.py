@@ -55,8 +55,6 @@ class Result(models.TextChoices):
 
 
 class ComplaintStatus(models.TextChoices):
-    """The status of a complaint."""
-
     OPEN = "open", "対応中"
     ANSWERED = "answered", "対応済"
     CANCELLED = "cancelled", "取消し"

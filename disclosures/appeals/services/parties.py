@@ -35,7 +35,6 @@ class Person:
         return self.third_party is None and not self.name.strip()
 
     def matches(self, party: AppealParty) -> bool:
-        """Whether `party` is this person."""
         return party.third_party == self.third_party and party.opened("name") == self.name.strip()
 
 

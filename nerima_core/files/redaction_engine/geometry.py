@@ -45,7 +45,6 @@ class Box(NamedTuple):
         return self.left <= x <= self.right and self.top <= y <= self.bottom
 
     def overlaps_box(self, other: Box) -> bool:
-        """Return whether this box overlaps `other`."""
         return (
             self.left < other.right and other.left < self.right and self.top < other.bottom and other.top < self.bottom
         )

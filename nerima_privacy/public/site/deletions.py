@@ -85,6 +85,5 @@ def _letters(text: str) -> str:
 
 
 def _is_subsequence(shorter: str, longer: str) -> bool:
-    """Return whether `shorter` is a subsequence of `longer`."""
     remaining = iter(longer)
     return all(letter in remaining for letter in shorter)

@@ -75,7 +75,6 @@ def add_change_date_field(form: Any, version: Any) -> None:
 
 
 def correction_reason() -> forms.CharField:
-    """Return the form field for the reason of a correction."""
     return forms.CharField(label="訂正の理由", widget=textarea_widget(2), validators=[reason_text])
 
 

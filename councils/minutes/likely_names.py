@@ -5,18 +5,22 @@ Members' names are checked in `member_names.py`.
 
 from collections.abc import Collection, Iterable
 
-from councils.minutes.member_names import open_speech
+from councils.minutes.member_names import names_in, open_speech
 from councils.models import AgendaItem, Minutes
 from nerima_core.common.text import name_key
 from nerima_core.files.likely_names import find_names
 
 
-def other_names_in(minutes: Minutes, member_names: Collection[str]) -> list[str]:
-    """Return likely personal and school names, other than `member_names`, in the minutes' public speech.
+def names_in_speech(minutes: Minutes) -> tuple[list[str], list[str]]:
+    """Return the members' names and the other likely names in the speech that residents will read.
 
-    Speaker labels are not searched.
+    Speakers' labels are not searched.
     """
-    return other_names(open_speech(minutes), [minutes.meeting_id], member_names)
+    texts = open_speech(minutes)
+    if not texts:
+        return [], []
+    members = names_in(texts, [minutes.meeting_id])
+    return members, other_names(texts, [minutes.meeting_id], members)
 
 
 def other_names(texts: Iterable[str], meetings: Iterable[int], member_names: Collection[str]) -> list[str]:

@@ -10,11 +10,6 @@ from nerima_core.common.text import name_key
 _ADDRESSES = ("委員", "副会長", "会長", "さん", "先生", "氏", "様")
 
 
-def member_names_in(minutes: Minutes) -> list[str]:
-    texts = open_speech(minutes)
-    return names_in(texts, [minutes.meeting_id]) if texts else []
-
-
 def open_speech(minutes: Minutes) -> list[str]:
     """Return the texts of the minutes' utterances outside closed-session items, to be checked for names.
 

@@ -4,8 +4,8 @@ import re
 import unicodedata
 from collections.abc import Sequence
 from contextlib import suppress
-from typing import NamedTuple
 
+from incidents.cases.figure_type import Figure
 from incidents.cases.totals import TOTAL_WORD, is_named_total, is_sum, is_total, resolve_totals
 from incidents.models import Certainty, Quantity
 from incidents.models.quantities import PERSONS, count_words
@@ -50,17 +50,6 @@ _UNKNOWN = re.compile(
     rf"(?P<unit>{'|'.join(UNITS)}|者)?(?P<of>数量?)[は:]?)?(?:不明|不詳|特定できず|特定不能|(?:現在)?(?:{_PENDING}))"
     rf"(?:\((?:{_PENDING})\))?(?=\Z|[{_BETWEEN}])"
 )
-
-
-class Figure(NamedTuple):
-    """件数・人数 as read; `value` is None where it is not known."""
-
-    value: int | None
-    unit: str
-    of_what: str = ""
-    certainty: str = Certainty.EXACT
-    is_gross: bool = False
-    is_breakdown: bool | None = None
 
 
 def parse(text: str, unit: str = "") -> list[Figure]:

@@ -2,14 +2,11 @@
 
 import re
 from collections.abc import Sequence
-from typing import TYPE_CHECKING
 
+from incidents.cases.figure_type import Figure
 from incidents.models import Certainty
 from incidents.models.quantities import PERSONS, in_words
 from nerima_core.common.values import Read, join_unused
-
-if TYPE_CHECKING:
-    from incidents.cases.figures import Figure
 
 # The lookbehind spares ordinary words that end in 計, such as 会計 and 時計.
 TOTAL_WORD = r"(?:総?合計|[総累]計|(?<![会設時家統推生集主温小])計|総人?数|全体|全部|(?:合|併|あ)わ?せて)"

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field, replace
 
 from incidents import occurrence
 from incidents.cases import figures, responsible_parties
-from incidents.cases.figures import Figure
+from incidents.cases.figure_type import Figure
 from incidents.cases.totals import resolve_totals
 from incidents.models import ActorKind
 from incidents.models.quantities import PERSONS

@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import Any
 
 from incidents.cases import figures
+from incidents.cases.figure_type import Figure
 from incidents.cases.sharing import Shared, line_of
 from incidents.ditto import is_ditto
 from incidents.importing.department_matching import DepartmentDirectory, names_key
@@ -217,7 +218,7 @@ def unknown_value(what: str, name: str, choices: Sequence[str]) -> UnknownValueE
     return UnknownValueError(f"「{name[:40]}」という{what}はありません。{advice}", choices)
 
 
-def _uncounted(cells: Sequence[Any], draft: Any) -> list[figures.Figure]:
+def _uncounted(cells: Sequence[Any], draft: Any) -> list[Figure]:
     """A number in a sentence may count something else, so it is asked about and not taken."""
     words = "件数・人数がないため、「件数不明」とします。"
     if found := _COUNT_IN_TEXT.search("\n".join(map(plain, cells))):

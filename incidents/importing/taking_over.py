@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Any
 from uuid import UUID
 
-from incidents.cases.figures import Figure
+from incidents.cases.figure_type import Figure
 from incidents.cases.services.items import ItemChange, count_item_change
 from incidents.cases.services.rows import count, name_departments
 from incidents.cases.sharing import Shared

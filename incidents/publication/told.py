@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 
 from incidents import occurrence
 from incidents.cases import figures, responsible_parties
-from incidents.cases.figures import Figure
+from incidents.cases.figure_type import Figure
 from incidents.models import ActorKind
 from nerima_core.common.values import counts, dates
 from nerima_core.common.wareki import BLANK, PartialDate

@@ -9,7 +9,7 @@ from itertools import takewhile
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from incidents.cases import figures
+from incidents.cases.figure_type import Figure
 from incidents.cases.services.measures import edit_measures
 from incidents.cases.services.reporting import edit_incident
 from incidents.models import Counted, Incident, IncidentStatus, Measure, Statement, StatementSection
@@ -44,8 +44,8 @@ COLUMNS = {"cause": "cause", "data_items": "data_items", "finder": "finder", "me
 class Counts:
     """The affected and handled counts that a user entered in a draft report."""
 
-    affected: Sequence[figures.Figure]
-    handled: Sequence[figures.Figure]
+    affected: Sequence[Figure]
+    handled: Sequence[Figure]
 
 
 def unknown_facts(statement: Statement) -> set[str]:

@@ -12,7 +12,7 @@ from django.urls import resolve
 from django.utils import timezone
 
 from incidents import occurrence
-from incidents.cases.figures import Figure
+from incidents.cases.figure_type import Figure
 from incidents.cases.services import measures, reporting, reversals
 from incidents.cases.services.items import ItemChange
 from incidents.duties.services import duties, tellings

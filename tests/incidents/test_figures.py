@@ -4,7 +4,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from incidents.cases.figures import UNITS, Figure, parse, read, unknown
+from incidents.cases.figure_type import Figure
+from incidents.cases.figures import UNITS, parse, read, unknown
 from incidents.cases.figures import words as in_words
 from incidents.duties.facts import persons_of
 from incidents.models import Certainty, Counted, Quantity

@@ -5,7 +5,8 @@ from hypothesis import assume, given
 from hypothesis import strategies as st
 
 from incidents import occurrence
-from incidents.cases.figures import UNITS, Figure, parse, unknown
+from incidents.cases.figure_type import Figure
+from incidents.cases.figures import UNITS, parse, unknown
 from incidents.ditto import DITTO, contract, expand, is_ditto
 from incidents.importing.department_cells import departments_in
 from incidents.importing.table_book import number_of

@@ -14,9 +14,8 @@ from councils.minutes.changes import minutes_changes
 from councils.minutes.closed_item_leaks import leaks_in
 from councils.minutes.closed_item_warnings import misplaced_speech_warning
 from councils.minutes.drafting import headings_of
-from councils.minutes.likely_names import other_names_in
+from councils.minutes.likely_names import names_in_speech
 from councils.minutes.marks import unresolved
-from councils.minutes.member_names import member_names_in
 from councils.minutes.pdf_storage import store_minutes_pdf
 from councils.minutes.services.generated_lines import redraft_headings, redraft_lines, replace_invented_lines
 from councils.minutes.sheets import CODE
@@ -238,9 +237,9 @@ def marks_left(minutes: Minutes) -> list[str]:
     texts = [getattr(minutes, name) for name in HEADINGS]
     texts += minutes.utterances.filter(is_removed=False, kind="").values_list("text", flat=True)
     marks = [mark for text in texts for mark in unresolved(text)] + leaks_in(minutes)
-    members = member_names_in(minutes)
+    members, others = names_in_speech(minutes)
     marks += [f"{name}（発言中の委員の氏名）" for name in members]
-    return marks + [f"{name}（氏名や学校名と思われる語）" for name in other_names_in(minutes, members)]
+    return marks + [f"{name}（氏名や学校名と思われる語）" for name in others]
 
 
 def beside_closed(minutes: Minutes) -> int:

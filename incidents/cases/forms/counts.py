@@ -13,7 +13,7 @@ from django.db import models
 from django.forms.boundfield import BoundField
 
 from incidents.cases import figures
-from incidents.cases.figures import Figure
+from incidents.cases.figure_type import Figure
 from incidents.models import Certainty, Counted, Quantity
 from incidents.models.quantities import PERSONS, person_rows, split_breakdown, total_persons
 from nerima_core.web.forms import TwoColumnForm

@@ -12,7 +12,7 @@ from django.utils import timezone
 from incidents import occurrence
 from incidents.cases.alerts import alert_it, alert_office
 from incidents.cases.contractors import contract_of, require_one_company
-from incidents.cases.figures import Figure
+from incidents.cases.figure_type import Figure
 from incidents.cases.services.items import count_item_change
 from incidents.cases.services.measures import edit_measure, edit_measures
 from incidents.cases.services.numbering import save_numbered

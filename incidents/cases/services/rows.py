@@ -5,7 +5,8 @@ from typing import Any
 
 from django.utils import timezone
 
-from incidents.cases.figures import Figure, of
+from incidents.cases.figure_type import Figure
+from incidents.cases.figures import of
 from incidents.cases.sharing import Shared
 from incidents.cases.tying import tied
 from incidents.models import Counted, Incident, IncidentDepartment, Quantity

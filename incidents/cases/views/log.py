@@ -10,7 +10,7 @@ from django.db.models import F, QuerySet
 from django.utils.functional import cached_property
 
 from incidents.cases import narrowing
-from incidents.cases.figures import Figure
+from incidents.cases.figure_type import Figure
 from incidents.cases.views.answering import (
     COUNTS,
     COUNTS_COLUMN,

@@ -4,7 +4,8 @@ from datetime import date
 
 from django.db.models import Q
 
-from councils.models import Appointment, Body, Term
+from councils.models import Appointment, Attendance, Body, Meeting, Term
+from nerima_core.common.request_cache import request_cached
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 
@@ -49,3 +50,9 @@ def _of_current_term(seats: list[Appointment], day: date) -> list[Appointment]:
     elif not (current := {seat.term for seat in dated if seat.term}):
         raise AmbiguousTermError(day, terms)
     return [seat for seat in seats if seat.term is None or seat.term in current or seat in dated]
+
+
+@request_cached
+def listed_attendances(meeting: Meeting) -> list[Attendance]:
+    """Return the meeting's attendance rows with their members, whether or not they came."""
+    return list(meeting.attendances.select_related("appointment__member"))

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 
+from councils.meetings.roster import listed_attendances
 from councils.meetings.services.attendance import office_holders
 from councils.minutes.attendee_suggestions import titles_in
 from councils.minutes.drafting import ward_side_of
@@ -12,7 +13,7 @@ from councils.models import Meeting, Minutes, Office, Utterance
 
 def speakers_of(meeting: Meeting, titles: Iterable[str] = ()) -> Speakers:
     """Return the meeting's possible speakers: standard roles, members, the municipality's staff (区側) and `titles`."""
-    members = [row.member for row in meeting.attendances.select_related("appointment__member")]
+    members = [row.member for row in listed_attendances(meeting)]
     names = [Name(member.surname, member.distinction, member.given_name) for member in members]
     return Speakers(names, [*ward_side_of(meeting), *titles])
 

@@ -11,6 +11,7 @@ from councils.models import Extent, Meeting, Method, Outcome, Presence, Utteranc
 from councils.models.meetings import WRITTEN
 from councils.models.minutes import LineKind
 from councils.models.votes import APPROVALS
+from nerima_core.common.request_cache import request_cached
 from nerima_core.common.wareki import format_date
 from nerima_core.common.wareki.eras import WIDE_DIGITS
 
@@ -89,6 +90,7 @@ def lines_after(line: Line, lines: Sequence[Line], approval_word: str) -> list[U
     ]
 
 
+@request_cached
 def ward_side_of(meeting: Meeting) -> list[str]:
     """Return the titles that were entered."""
     return list(meeting.ward_attendees.filter(is_removed=False).values_list("title", flat=True))

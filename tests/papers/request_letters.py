@@ -30,7 +30,7 @@ CASE = Fields(
         OTHER_PAPER: "disclosed_on disclosure wished_method wished_on extension_days extension_reason rest_by "
         "mass_reason",
         NOT_ASKED: "information",
-        LATER: "remedied_on closed_on retention_years",
+        LATER: "remedied_on closed_on retention_years exposures exposure_found_on",
     },
     steers={
         CHOOSES: "kind status extended_on mass_notified_on earlier_extensions",

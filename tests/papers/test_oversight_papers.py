@@ -1,5 +1,6 @@
 """What the papers of audits, safeguards, surveys and disposal show of what was entered."""
 
+from dataclasses import replace
 from datetime import date
 from uuid import uuid4
 
@@ -41,7 +42,7 @@ def build():
     department = section("収納課")
     item = audits.AuditItemFactory()
     finding = stored(audits.reported(audits.found(department)), item=item)
-    audit = finding.audit
+    audit = stored(finding.audit, kind="mutual")
     return {
         "department": department,
         "item": item,
@@ -111,7 +112,8 @@ FINDING = Fields(
     steers={OWNER: "audit"},
 )
 RESULT = {
-    "audit": AUDIT,
+    # A method that the auditor's 課 contradicts is not printed (tests/audits/test_own_audit.py).
+    "audit": replace(AUDIT, values={"kind": ["audit_unit"]}),
     "auditor": Fields(shown="name", left_out={"`name` words it": "auditee user department"}),
     "answer": Fields(shown="item reply evidence file"),
     "finding": FINDING.but(

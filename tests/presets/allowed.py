@@ -140,7 +140,7 @@ PRESETS = {
         "arrange_agenda": "place-#",
         "assign_turn": "year",
         "confirm_account": "damage",
-        "correct_personal_file": "has_manual_twin has_sensitive kind",
+        "correct_personal_file": "has_manual_twin has_sensitive invites_proposals kind",
         "correct_record": "criterion grounds kinds providing_department",
         "correct_supervision": "check_# kind",
         "edit_cell_of_activity": "item_kinds",

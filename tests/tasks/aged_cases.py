@@ -20,6 +20,7 @@ from tests.councils.sittings import told
 from tests.incidents import factories as leaks
 from tests.reverses.pairs import REASON, start
 from tests.reverses.tables import assessments, audits, council_letters, councils, incidents, proposals, records, reports
+from tests.reverses.tables import disclosure_requests as requests
 from tests.reverses.tables.complaints import nothing
 from tests.reverses.ward import DAY
 from tests.tasks import cases, owed_cases
@@ -50,6 +51,13 @@ def left_by_an_upgrade(w):
 @start(nothing)
 def trail_forged(w):
     store(TrailCheck(begun_at=timezone.now(), ended_at=timezone.now(), is_full=True, links=1, fault_count=1))
+
+
+@start(requests.opened)
+def withheld_word_sent(w):
+    w.case.refresh_from_db()
+    w.case.exposure_found_on = timezone.localdate()
+    store(w.case)
 
 
 @start(nothing)
@@ -150,6 +158,7 @@ AGED_CASES = [
     Case("councils.PapersToReport", meeting_ahead, "secretary"),
     Case("councils.ProposalsToAccept", two_meetings_ahead, "office"),
     Case("councils.WatchedFollowUps", councils.followup, "secretary"),
+    Case("disclosures.ExposuresToSettle", withheld_word_sent, "office"),
     Case("disclosures.RequestsToDecide", owed_cases.correction_lapsed, "office"),
     Case("disposal.ListsUnderWay", owed_cases.listed, "office"),
     Case("disposal.ListsWithoutDue", listed_without_a_day, "office"),

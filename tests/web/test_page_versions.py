@@ -55,6 +55,7 @@ EXCEPTIONS = {
     "it edits a draft, which approve_copy approves": "accept_marks edit_original_page",
     "its form carries the digest of the one file that was shown": "approve_copy confirm_findings",
     "its form carries the digest of the documents that were listed": "confirm_disposal",
+    "its form carries the number of the words that were shown": "settle_exposures",
     "its form carries the fact that was shown": "dismiss_misfit review_knowing_day review_new_facts",
     "its form carries the digest of the facts and the version that were shown": "confirm_account confirm_accounts",
     "its form carries the lock of the incident whose facts were compared": "waive_update",

@@ -8,7 +8,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from councils.meetings.locks import locked_meeting
-from councils.meetings.roster import AmbiguousTermError, roster_of
+from councils.meetings.roster import AmbiguousTermError, listed_attendances, roster_of
 from councils.meetings.stretches import Stretch
 from councils.meetings.stretches import format_stretches as written
 from councils.models import (
@@ -235,8 +235,9 @@ def remove_chairing(chairing: Chairing, *, actor: Actor) -> Chairing:
 def office_holders(meeting: Meeting) -> dict[str, Attendance]:
     """会長・副会長 on the day of the meeting, by their office, among the members on its list."""
     holdings = OfficeHolding.objects.as_of(meeting.held_on)
-    rows = meeting.attendances.select_related("appointment__member")
-    held = {one.appointment_id: one.office for one in holdings.filter(appointment__in=rows.values("appointment"))}
+    rows = listed_attendances(meeting)
+    holdings = holdings.filter(appointment__in=[row.appointment_id for row in rows])
+    held = {one.appointment_id: one.office for one in holdings}
     return {held[row.appointment_id]: row for row in rows if row.appointment_id in held}
 
 

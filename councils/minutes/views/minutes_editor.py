@@ -29,6 +29,7 @@ from councils.minutes.services import minutes_editing
 from councils.minutes.services.utterances import move_utterance
 from councils.minutes.sheets import CODE
 from councils.models import Minutes, MinutesCorrection, MinutesStatus, Utterance
+from nerima_core.common.request_cache import with_request_cache
 from nerima_core.common.views import htmx_redirect, render_form
 from nerima_core.dispatches.views.mixins import request_paper_approval
 from nerima_core.history import lost_updates
@@ -53,6 +54,7 @@ _ACTIONS = [
 
 
 @require_GET
+@with_request_cache
 def view_minutes(request: SignedInRequest, pk: int) -> HttpResponse:
     return _page(request, rules.find(MINUTES, request.user, "view_minutes", pk=pk))
 

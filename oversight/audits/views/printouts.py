@@ -57,9 +57,11 @@ def result_fragment(audit: Audit) -> str:
         ("監査項目", [("項目", False), ("結果", True), ("確認資料", False)], items),
         _text("所見", audit.remarks),
     ]
-    method = str(audit.get_kind_display()) + ("（セキュリティ監査と併せて実施）" if audit.with_security else "")
     team = list(audit.auditors.in_use().select_related("department"))
-    facts = _facts(audit) if is_method_contradicted(audit, team) else [*_facts(audit), ("方法", method)]
+    method = "" if is_method_contradicted(audit, team) else str(audit.get_kind_display())
+    if audit.with_security:
+        method += "（セキュリティ監査と併せて実施）"
+    facts = [*_facts(audit), ("方法", method)] if method else _facts(audit)
     return _fragment(_result_title(audit), [*facts, ("監査員", "、".join(map(str, team)))], tables)
 
 

@@ -43,6 +43,14 @@ def test_the_office_and_its_head_hear_of_kind_and_size_and_the_it_section_of_an_
     assert [("不正アクセス" in text, MARK in text) for text in heard(it)] == [(True, False)] * 2
 
 
+def test_a_unit_that_the_department_made_up_is_in_the_notice_but_not_in_its_mail(people):
+    desk = approval.office()
+    reported(DepartmentFactory(name="税務課"), "3見本太郎宛")
+    notice = Notice.objects.get(user=desk.clerk)
+    assert "見本太郎" in notice.text
+    assert notice.mail_text == "税務課から事故の報告があります（誤送付）。"
+
+
 def test_a_measure_given_to_the_it_section_is_its_task_and_shows_nothing_else(people):
     section, incident = DepartmentFactory(name="情報政策課"), known(title=MARK)
     clerk, typed = person(Role.IT, section), {"text": "送信を保留する設定にする。", "due_on": LATER}

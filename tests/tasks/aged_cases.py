@@ -173,7 +173,7 @@ AGED_CASES = [
     Case("records.EmptyRenewals", renewal_emptied, "clerk"),
     Case("records.ScheduledProposals", councils.with_agenda, "office"),
     Case("records.WatchedEndings", records.use, "office"),
-    Case("registry.Misfits", abolition_ahead, "office"),
-    Case("registry.WatchedMisfits", proposals.decided, "office"),
+    Case("registry.InconsistencyTasks", abolition_ahead, "office"),
+    Case("registry.WatchedInconsistencyTasks", proposals.decided, "office"),
     Case("reports.ReportToIssue", report_begun, "office"),
 ]

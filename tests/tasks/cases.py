@@ -85,7 +85,7 @@ NOT_DRIVEN = {
     "records.AcceptedProposals": _WATCHED,
     "records.ScheduledProposals": _WATCHED,
     "records.WatchedEndings": _WATCHED,
-    "registry.WatchedMisfits": "the office can only remind; the department's own task is driven",
+    "registry.WatchedInconsistencyTasks": "the office can only remind; the department's own task is driven",
 }
 SINCE, YESTERDAY = date(2024, 4, 1), DAY - timedelta(days=1)
 
@@ -213,15 +213,15 @@ REGISTERS = [
     Case("registry.OutdatedCopies", counter_moved, "office"),
     Case("registry.ActivityDrafts", drafts, "clerk", typed={"keeping": "none"}),
     Case("registry.ActivitiesToRegister", submissions, "office"),
-    Case("registry.Misfits", its_only_activity_abolished, "office", press=["ファイルを廃止"]),
+    Case("registry.InconsistencyTasks", its_only_activity_abolished, "office", press=["ファイルを廃止"]),
     Case(
-        "registry.Misfits",
+        "registry.InconsistencyTasks",
         one_of_its_activities_abolished,
         "clerk",
         press=["ファイルの変更を起案"],
         typed={"activities": "収納"},
     ),
-    Case("registry.Misfits", proposals.decided, "clerk", press=["条件への対応を報告"]),
+    Case("registry.InconsistencyTasks", proposals.decided, "clerk", press=["条件への対応を報告"]),
     Case("registry.PlanChangesToApprove", plans.asked, "head"),
     Case("registry.PlanChangesToAccept", plans.approved, "office"),
     Case("registry.ActivitiesToApprove", awaiting_heads, "head"),
@@ -369,7 +369,7 @@ INCIDENTS = [
     ),
     Case("incidents.NewFactsToReview", new_fact_sent, "office"),
     Case("incidents.IncidentsToClose", ready_to_close, "office"),
-    Case("incidents.DraftsLeft", closed_with_a_draft, "office"),
+    Case("incidents.LeftoverDrafts", closed_with_a_draft, "office"),
     Case("incidents.UpdatesOwed", publication_outdated, "office", typed={"reason": REASON}),
     Case("incidents.UpdatesOwed", account_outdated, "office"),
     Case("incidents.MeasuresToDo", closed_with_a_measure, "clerk"),

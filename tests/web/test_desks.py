@@ -14,7 +14,7 @@ OWN_RESPONSES = {
     **dict.fromkeys(("EditLetterView", "CompleteStatementView", "IssueStatementView"), "decorated likewise"),
     **dict.fromkeys(("PublishIncidentView", "DraftStatementView"), "leads first to the account, as the steps do"),
     "DraftEditor": "the desk answers a preview itself",
-    **dict.fromkeys(("SettleIncidentView", "ConfirmAccountView"), NO_STEP),
+    **dict.fromkeys(("SettleIncidentView", "ConfirmExplanationView"), NO_STEP),
     **dict.fromkeys(
         ("RepeatRequestView", "IdentifyPersonView", "LookAtRequesterView", "FindRequestsView", "RecordApprovalView"),
         NO_STEP,

@@ -45,9 +45,10 @@ class CalledOffProposal(Matter):
 
     @classmethod
     def offered(cls, day: date, *, also_listed: bool) -> list[Matter]:
-        """Return the proposals with recent cancellations that have not been reported to the council yet.
+        """Return the proposals with recently cancelled records that have not been reported to the council yet.
 
-        A proposal is listed again when another of its records is cancelled, once its open report has a result.
+        A proposal is returned again when another of its records is cancelled, once its earlier report has a result.
+        `also_listed` includes those whose report is on an agenda and has no result yet.
         """
         rows = cls.rows(day)
         if not also_listed:
@@ -67,7 +68,10 @@ class CalledOffProposal(Matter):
 
     @classmethod
     def _listed_at(cls, *, only_settled: bool) -> dict[int, datetime]:
-        """Return a dict from proposal pk to when its last report was put on an agenda, ignoring deferred reports."""
+        """Return a dict from proposal pk to when the report of its cancellation was last put on a council agenda.
+
+        Deferred reports are ignored. With `only_settled`, so are those that have no result yet.
+        """
         items = AgendaItem.objects.filter(matter_kind=cls.code, is_removed=False)
         items = items.exclude(outcome__result=Result.CONTINUED, outcome__is_undone=False)
         if only_settled:
@@ -80,10 +84,10 @@ class CalledOffProposal(Matter):
         return self.events[0].day
 
     def is_task(self, last_met_on: date) -> bool:
-        """Return whether the report is a task, which it is unless the cancellation predates the upgrade that added
-        these reports.
+        """Return whether reporting this cancelled proposal to the council should appear as a task.
 
-        Before that upgrade, the council was informed outside the application.
+        It should unless the cancellation predates the upgrade that added these reports. Before that upgrade, the
+        council was informed outside the application.
         """
         upgrade = MigrationRecorder.Migration.objects.filter(app="councils", name="0013_council_letters")
         return not upgrade.filter(applied__gt=self.events[-1].at).exists()

@@ -70,9 +70,7 @@ def mark_dropped_items() -> None:
 
 
 def mark_coming_closed_pages() -> None:
-    """Set `marks_closed_pages` on upcoming meetings' items, so that their packets label non-public pages as new ones
-    do.
-    """
+    """Set `marks_closed_pages` on upcoming meetings' older agenda items, so their non-public pages are labelled too."""
     items = list(AgendaItem.objects.filter(marks_closed_pages=False, is_removed=False, meeting__status__in=AHEAD))
     for item in items:
         item.marks_closed_pages = True

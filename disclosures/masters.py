@@ -30,7 +30,7 @@ _REQUESTS = DisclosureRequest.objects.all()
 
 
 def _in_affected_years(row: CountingPolicy | DayBand) -> Q:
-    """Return a filter for the requests of the fiscal years on whose first day this master row is in force."""
+    """Return a filter for the disclosure requests of each fiscal year on whose first day `row` is in force."""
     years = Q(pk__isnull=False)
     if row.valid_from:
         years &= Q(fiscal_year__gt=fiscal_year.of(row.valid_from - timedelta(days=1)))

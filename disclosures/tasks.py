@@ -83,10 +83,10 @@ def verb_of(code: str, name: str = "") -> str:
 
 
 def _paper_button(case: DisclosureRequest, step: str | None = None) -> dict[str, str]:
-    """Return the button, URL and key of the task that issues or sends a letter, or {} if no letter is ready.
+    """Return the button, URL and key of the task to issue or send a request's letter, or {} if none is ready.
 
-    The letter is the one whose form has the URL `step`, or the decision notice without `step`. Sharing the key makes
-    the home page list the action once.
+    `step` is the URL of the form that issues or sends the wanted letter; None selects the decision notice. The key is
+    that of the letter's own task, so that the home page lists the action once.
     """
     for one in prefetches.all_rows(case, "letters"):
         if one.stage == Approval.APPROVED:
@@ -108,9 +108,10 @@ def _approvals(case: DisclosureRequest) -> list[str]:
 
 
 def _as_pending_task(task: Task, wait: RequestWait, today: date) -> Task:
-    """Return the task reworded to show the pending event `wait`.
+    """Return a disclosure request's task, reworded to show the outside event that the request is waiting for.
 
-    It needs action once the event is due, or in the last week before the legal deadline, which usually keeps running.
+    The task needs action once the event is due, or in the last week before the legal deadline, which usually keeps
+    running.
     """
     is_due = wait.is_due(today) or (task.countdown is not None and task.countdown.days <= WEEK)
     until = f"（{format_date(wait.until, 'weekday')}まで）" if wait.until else ""
@@ -126,9 +127,9 @@ def _as_pending_task(task: Task, wait: RequestWait, today: date) -> Task:
 
 
 def _last_event_date(case: DisclosureRequest) -> date | None:
-    """Return the latest date of the request's decisions, applications, payments, executions and rulings, or None.
+    """Return the date of the latest event of a disclosure request, such as a decision, payment or ruling; or None.
 
-    Each step after the decision is outstanding from the event before it.
+    A step after the decision counts as outstanding since the event before it.
     """
     return latest(
         *(
@@ -365,7 +366,9 @@ class CopiesToCheck(TaskSource):
     arose = last_of(Copy.history.filter(document=OuterRef("pk"), state=CopyState.WAITING))
 
     def read(self, rows: QuerySet) -> list[Document]:
-        """Return the documents whose copy the user may approve, which excludes void copies and the user's own."""
+        """Return the documents whose redacted copy the user may approve, which excludes void copies and
+        the user's own.
+        """
         return [row for row in super().read(rows) if RedactionState(row).may_approve(self.user)]
 
     def task(self, row: Document) -> Task:

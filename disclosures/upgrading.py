@@ -91,9 +91,9 @@ def after_migrate(using: str, **kwargs: Any) -> None:
 
 @transaction.atomic
 def record_earlier_exposures() -> None:
-    """Record text that was redacted after a letter containing it was sent, so that the office gets a task.
+    """Record text that was marked for redaction only after a sent letter had revealed it, in existing requests.
 
-    Earlier releases did not detect this.
+    This gives the privacy office a task. Earlier releases did not detect it.
     """
     marked = Mark.objects.filter(state=MarkState.ACCEPTED).values("case")
     for case in DisclosureRequest.objects.filter(pk__in=marked, key__erased_at=None).select_related("key"):
@@ -135,7 +135,11 @@ def name_layout_blanks() -> None:
 
 @transaction.atomic
 def update_reference_data() -> None:
-    """Correct seeded texts, add the grounds and proofs that were missing, and bring running appeals up to date."""
+    """Upgrade an existing database's seed data for disclosure requests, and its appeals in progress.
+
+    It corrects seeded texts, adds missing refusal grounds and kinds of identity proof, syncs the appeals' parties, and
+    reopens requests left closed during an appeal.
+    """
     if not (ProofKind.objects.exists() or Ground.objects.exists()):
         return  # an empty database stays empty, so that a backup can be restored into it
     localize = current().localize

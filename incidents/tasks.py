@@ -294,7 +294,7 @@ class PublicationsToDo(TaskSource):
 
 
 def _batch_due_from(case: Incident, months: int) -> date | None:
-    """Return the date from which the incident is due for batch publication, given periods of `months` months.
+    """Return the date from which the incident is due in the periodic publication, made every `months` months.
 
     This is the day after the period in which it occurred, or its report date if that is later.
     """
@@ -352,10 +352,9 @@ class OutdatedTables(TaskSource):
     is_computed, memo = True, code
 
     def rows(self) -> QuerySet:
-        """Return the published tables that may be outdated.
+        """Return the published yearly tables of incidents that may be outdated.
 
-        These are the tables saved before a write to an incident of their fiscal year, or before an edit to an incident
-        kind.
+        These were saved before the last change to an incident of their fiscal year, or to an incident kind.
         """
         incidents, kinds = self._later_writes()
         return YearlyTable.objects.filter(Exists(incidents) | Exists(kinds), printed__isnull=False)
@@ -376,9 +375,9 @@ class OutdatedTables(TaskSource):
         return YearlyTable.objects.filter(printed__isnull=False)
 
     def own_rows(self) -> QuerySet:
-        """Return the published tables that the user may act on, without checking which are outdated.
+        """Return the published yearly tables of incidents that the user may act on, whether outdated or not.
 
-        `rows` searches the audit trail for each year, so `read` applies it only to the years that need rechecking.
+        The check in `rows` searches the audit trail for each year, so `read` runs it only for the years that need it.
         """
         return self.permitted(self.probe(), self.actions)
 

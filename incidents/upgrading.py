@@ -61,9 +61,9 @@ def add_cyberattack_choices(action: str) -> None:
 
 @transaction.atomic
 def _make_notes_private() -> None:
-    """Mark as private the departments' notes on incidents from an earlier release, which used to publish them.
+    """Mark as private the departments' report texts on incidents from an earlier release, which used to publish them.
 
-    An incident whose note is already public gets a generic public title instead, because titles stay internal.
+    An incident whose text is already public gets a generic public title instead, because its own title stays internal.
     """
     tables = YearlyTable.objects.exclude(issued_on=None)
     printed = {row["summary"] for table in tables for row in sheets.values(table)["rows"]}
@@ -89,9 +89,9 @@ def _add_publication_tasks() -> None:
 
 @transaction.atomic
 def _add_substitute_tasks() -> None:
-    """Create a `Measure` for each incident's substitute for notifying the persons, so that it gets a task.
+    """Create a `Measure`, and so a task, for each incident's action in place of notifying the affected persons.
 
-    An earlier release did not record whether the substitute measure was carried out.
+    An earlier release did not record whether that action was carried out.
     """
     for incident in Incident.objects.exclude(substitute_measure="").exclude(measures__is_substitute=True):
         row = Measure(incident=incident, text=incident.substitute_measure, is_substitute=True)

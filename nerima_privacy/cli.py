@@ -73,7 +73,7 @@ def serve(option: str = "") -> None:
 def _ignore_current_folder() -> None:
     """Keep the current directory off the import path of child Python processes.
 
-    Those processes, such as the ones for large print jobs, also have the keys.
+    Those processes, such as the ones for large print jobs, also have the application's secret keys.
     """
     os.environ["PYTHONSAFEPATH"] = "1"
     if not paths.IS_INSTALLED:

@@ -55,7 +55,8 @@ def events_between(first: date, last: date) -> list[ActivityEvent]:
 
 
 class ActivityReport(Matter):
-    """An agenda matter that reports to one council body the activity events that it has not heard yet.
+    """An agenda topic that tells a council of the activities (業務) registered, changed or abolished but not yet
+    reported.
 
     The agenda item stores the events that it lists, so an event entered late goes into the next report.
     """
@@ -89,7 +90,9 @@ class ActivityReport(Matter):
 
     @classmethod
     def of(cls, body: Body, day: date) -> Self:
-        """Build the report of the activity events up to `day` that have not been reported to `body`."""
+        """Build a report of the activities (業務) registered, changed or abolished by `day` and not yet reported to
+        `body`.
+        """
         reported = cls._reported(body)
         events = events_between(body.hears_activities_from or day, day)
         return cls(body, [event for event in events if event.key not in reported], day)
@@ -137,9 +140,9 @@ class ActivityReport(Matter):
 
 
 def newer_report(item: AgendaItem, meeting: Meeting) -> ActivityReport | None:
-    """Return an up-to-date activity report if the agenda item lists different events, otherwise None.
+    """Return a fresh report of registered, changed and abolished activities (業務) if the agenda item's is outdated.
 
-    Also return None once the meeting's packet has been finalized.
+    Return None if it is up to date or not such a report, or once the meeting's packet of papers has been finalized.
     """
     if item.matter_kind != ActivityReport.code or meeting.body.hears_activities_from is None:
         return None

@@ -12,12 +12,16 @@ from registry.records.models import Proposal
 
 
 def may_consult(line: Line) -> bool:
-    """Return whether the agenda line shows the "consult on a point" (論点を諮問する) action."""
+    """Return whether the agenda line offers asking the council's opinion on one issue of its proposal
+    (論点を諮問する).
+    """
     return line.outcome is None and not line.item.point and not obstacle_to_point(line.item)
 
 
 def obstacle_to_point(item: AgendaItem) -> str:
-    """Return the message that says why the council cannot be consulted on a point of this item, or "" if it can."""
+    """Return why the council's opinion cannot be asked on a single issue (論点) of this agenda item, or
+    "" if it can.
+    """
     if item.proposal is None:
         return "論点を諮問できるのは、案件の議題のみです。その他の事項は、諮問の区分に議題を追加してください。"
     if consults_on_files(item.meeting.body, item.meeting.held_on) or not item.reports_filing:
@@ -37,9 +41,10 @@ def next_number(meeting: Meeting) -> int | None:
 
 
 def open_point(meeting: Meeting, proposal: Proposal) -> AgendaItem | None:
-    """Return the proposal's last agenda item at this meeting's body if it has an unresolved point, otherwise None.
+    """Return the proposal's last agenda item at this meeting's council body if its issue (論点) is open, else None.
 
-    A point is unresolved if its item has no outcome, for example because it was removed, or was deferred.
+    The issue is the question on which the council's opinion was asked. It is open if the item was deferred or has no
+    outcome, for example because it was removed.
     """
     last = proposal.agenda_items.filter(meeting__body=meeting.body_id).order_by("pk").last()
     if last is None or not last.point:

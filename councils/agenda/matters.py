@@ -74,8 +74,10 @@ class Matter:
 
     @classmethod
     def offered(cls, day: date, *, also_listed: bool) -> list[Matter]:
-        """Return the matters of this kind that are on no agenda yet or were deferred; with
-        `also_listed`, all of them.
+        """Return the matters of this kind that are waiting to be put on a meeting's agenda.
+
+        One that is on an agenda is left out until it has a result, and an issued paper returns only if it was deferred.
+        With `also_listed`, all are returned.
         """
         items = _ON_AGENDA.filter(matter_kind=cls.code, matter_row=OuterRef("pk"))
         is_over = Q(outcome__is_undone=False)
@@ -108,7 +110,10 @@ class Matter:
 
     @property
     def keys(self) -> list[str]:
-        """The keys of the things that this report lists, which its agenda item stores. Empty by default."""
+        """The keys of the things that this report to the council lists, which its agenda item stores.
+
+        Empty by default.
+        """
         return []
 
     def is_for(self, meeting: Meeting) -> bool:
@@ -124,7 +129,9 @@ class Matter:
         return {"title": f"{self}について"}
 
     def presenters(self, day: date) -> list[Presenter]:
-        """Return who presents the matter at a meeting on `day`: by default the privacy office, under its local name."""
+        """Return who presents this agenda matter on `day`: by default the privacy office, as this municipality names
+        it.
+        """
         return PresenterMatcher().match(localize("情報公開課"), day, is_closed=False)
 
     def pdf(self, day: date) -> bytes | None:
@@ -320,7 +327,10 @@ def pending_matters_for(meeting: Meeting, day: date) -> list[Matter]:
 
 
 def apply_outcome_to_matter(outcome: Outcome, actor: Actor) -> None:
-    """Apply an agenda item's approval or report, or its undoing, to the item's matter, if it has one."""
+    """Call `settle` on the agenda item's Matter once it is approved or reported, or `unsettle` if that is undone.
+
+    Does nothing for other results, or for an item without a Matter.
+    """
     item = outcome.item
     if not item.matter_kind or outcome.result not in (*APPROVALS, Result.REPORTED):
         return
@@ -330,8 +340,10 @@ def apply_outcome_to_matter(outcome: Outcome, actor: Actor) -> None:
 
 
 def review_meetings() -> dict[str, Any]:
-    """Return annotations for assessments: the meeting that has the review, its date, and the last planned meeting's
-    date.
+    """Return annotations for privacy impact assessments on the council meeting at which each is to be reviewed.
+
+    `review_meeting` and `review_day` are that meeting and its date. `last_meeting_day` is the date of the last upcoming
+    meeting.
     """
     later = Meeting.objects.filter(status__in=AHEAD)
     items = open_items(AssessmentReview.code, OuterRef("pk"))

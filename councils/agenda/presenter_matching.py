@@ -24,10 +24,11 @@ class PresenterMatcher:
             self._by_name[department.name].append(department)
 
     def match(self, text: str, day: date, *, is_closed: bool) -> list[Presenter]:
-        """Return unsaved Presenters for the names in `text`, in order. A name that is no department's gets no link.
+        """Return an agenda item's unsaved Presenters for the names in `text`, in order, linked to any matching
+        department.
 
-        Spaces around a name are ignored only for a public item. In release 1.1.0 they did not prevent a notice of a
-        public item, but did prevent access to a closed one.
+        Spaces around a name are ignored only for a public item. This keeps the behaviour of release 1.1.0, in which
+        such a department was notified of a public item but could not open a closed-session one.
         """
         parts = text.replace("、", SEPARATOR).split(SEPARATOR)
         if not is_closed:

@@ -113,7 +113,7 @@ class CarriedItems(SecretariatTaskSource):
 
 @register
 class PapersToReport(SecretariatTaskSource):
-    """A task source for papers still to be reported to the council, shown once a meeting is planned.
+    """Supplies home page tasks for documents still to be reported to the council, once a meeting is planned.
 
     It lists those that were deferred or issued since the last meeting. The agenda page suggests older ones too.
     """

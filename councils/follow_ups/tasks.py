@@ -28,7 +28,7 @@ class _LaterMeeting(TypedDict):
 
 @register
 class FollowUps(TaskSource):
-    """A task source for the council's open follow-ups that the user's department must answer.
+    """Tasks to answer the council's open questions and comments (要対応事項) to the user's department.
 
     The secretariat answers those that name no department.
     """
@@ -78,9 +78,9 @@ class WatchedFollowUps(TaskSource):
 
 @register
 class FollowUpsToReport(SecretariatTaskSource):
-    """A task source for answered follow-ups to report to the council.
+    """Tasks to report back to the council the answers to its questions and comments (要対応事項).
 
-    Each stays pending until a later meeting exists.
+    A task is shown as waiting while there is no later meeting, or while the answer is on an agenda.
     """
 
     code = "follow_ups_to_report"

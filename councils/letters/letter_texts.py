@@ -45,9 +45,10 @@ def issued_consultation_letter(consultation: int | None) -> CouncilLetter | None
 
 
 def proposed_organ(item: AgendaItem) -> Department | None:
-    """Return the default organ (実施機関) for the item's letter. None stands for the mayor.
+    """Return the authority (実施機関) to name by default in a council agenda item's letter. None means the mayor.
 
-    It is the organ of the issued consultation letter, or else the single organ of the item's departments.
+    It is the one in the issued consultation letter (諮問書), or else the one to which all the item's departments
+    belong. If they belong to several, it is None.
     """
     request = issued_consultation_letter(item.consultation_id)
     if request is not None:
@@ -71,7 +72,10 @@ def chair_of(body: Body, day: date) -> str:
 
 
 def source_item(letter: CouncilLetter) -> AgendaItem | None:
-    """Return the agenda item that the letter would be drafted from now, or None if there is none."""
+    """Return the agenda item from which a council letter would be generated now, or None if there is none.
+
+    It is the consultation's (諮問) latest item; for a written opinion (答申書), the latest one that was decided.
+    """
     return _last_item(letter.consultation, is_decided=letter.is_opinion)
 
 
@@ -84,7 +88,10 @@ def _last_item(consultation: Consultation, *, is_decided: bool) -> AgendaItem | 
 
 
 def facts_of(letter: CouncilLetter) -> list[Fact]:
-    """Return the letter's values as generated from the current data, as Facts named after the fields that they fill."""
+    """Return what a council letter's fields, such as addressee and title, would say if generated from current data.
+
+    Each Fact is named after the field that it fills.
+    """
     item = source_item(letter) or letter.item
     consultation = letter.consultation
     day = max(letter.paper_day, timezone.localdate())
@@ -103,9 +110,9 @@ def facts_of(letter: CouncilLetter) -> list[Fact]:
 
 
 def fill(letter: CouncilLetter, made_from: Snapshot) -> None:
-    """Update the letter with the facts that differ from the snapshot `made_from`. Does not save.
+    """Regenerate the fields of a council letter whose source data has changed since it was drafted. Does not save.
 
-    Sentences that a user wrote are kept.
+    `made_from` has the generated values from that time. Sentences that a user wrote are kept.
     """
     letter.item = source_item(letter) or letter.item
     for fact in facts_of(letter):
@@ -163,9 +170,10 @@ def _opinion_words(letter: CouncilLetter, item: AgendaItem) -> dict[str, str]:
 
 
 def _conclusion(letter: CouncilLetter, outcome: Outcome) -> str:
-    """Return the opinion's conclusion: the standard sentence for the result, followed by the phrase for the minutes.
+    """Return the conclusion of the council's written opinion (答申書): a sentence that states the result.
 
-    The phrase is omitted if it only names the result.
+    It quotes the question if the agenda item has an issue to discuss (論点), and otherwise is the layout's standard
+    sentence. The result's wording for the minutes follows, unless it only names the result.
     """
     layout = sheets.layout_for(sheets.get(letter.sheet_code), letter, today=letter.paper_day)
     sentence = str(layout.wording["phrases"][outcome.result])

@@ -116,9 +116,9 @@ def publishable() -> QuerySet[CouncilLetter]:
 
 
 def to_publish() -> QuerySet[CouncilLetter]:
-    """Return the publishable opinions (答申書) that need a publication decision.
+    """Return the council's publishable opinions (答申書) for which someone must decide whether to publish them.
 
-    These are the undecided opinions, and published ones whose upload has since been blocked by the upload check.
+    These are the undecided ones, and published ones whose attached file has since been blocked by the check of uploads.
     """
     letters = publishable().alias(clearance=clearance_of("upload__"))
     return letters.filter(Q(publication=None) | Q(publication__withheld_reason="", clearance=HELD))

@@ -54,8 +54,8 @@ def _place(item: Item) -> tuple[int, int]:
 
 
 def _printed_values(item: Item) -> tuple[object, ...]:
-    """Return the values that determine how an agenda item is printed in the convocation.
+    """Return the values that determine how an agenda item is printed in the notice of a council meeting (開催通知).
 
-    Only the presence of a point (論点) affects the printed title, not its text.
+    For the item's issue to discuss (論点), only its presence affects the printed title, not its text.
     """
     return item["block__heading"], item["title"], bool(item["point"]), item["is_public"]

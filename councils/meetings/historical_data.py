@@ -19,8 +19,8 @@ OVER = (MeetingStatus.CLOSED, MeetingStatus.CANCELLED)
 def ended_at(meeting: Meeting) -> datetime | None:
     """Return the time as of which a finished meeting's papers are shown, or None if the meeting is not over.
 
-    This is normally the opening, before the results affect the sheets. Entering the record days later or reopening the
-    meeting does not change it, unless something was added.
+    This is normally when the meeting was opened, before its results changed the records that it discussed. Entering the
+    meeting days later or reopening it does not change that time, unless an agenda item or a paper was added.
     """
     if meeting.status not in OVER:
         return None

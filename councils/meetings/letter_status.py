@@ -18,9 +18,9 @@ from nerima_core.web.steps import Button, Step, current_step
 
 @dataclass(frozen=True)
 class LetterCell:
-    """The table cell that shows an agenda item's council letter and its next step.
+    """The table cell that shows an agenda item's consultation letter or council opinion, and its next step.
 
-    `step` is None if the user has nothing to do. `is_outgoing` means that the `present_step` template tag renders it.
+    `step` is None if the user has nothing to do. If `is_outgoing` is set, the `present_step` template tag renders it.
     """
 
     letter: CouncilLetter | None = None

@@ -61,7 +61,11 @@ class Convocations(PaperKind):
     blank_number_note = "空欄のときは、通知の年度内の連番を付けます。"
 
     def describe(self, row: Any, options: Options) -> Description:
-        """Describe the meeting's next convocation, or the stored one if `row` is annotated with `issued_on`."""
+        """Return the title, issuer, date and document number of the notice that convenes the meeting `row`.
+
+        They are those of the issued notice if `row` is annotated with `issued_on`, and otherwise those of one issued
+        today.
+        """
         day = getattr(row, "issued_on", None)
         number = Convocation.objects.get(meeting=row).document_number if day else options.get("document_number", "")
         return Description(f"{row}の開催通知", organ_name(), day or timezone.localdate(), number)

@@ -73,7 +73,9 @@ class MeetingSteps:
 
     @cached_property
     def outdated(self) -> list[Blocker]:
-        """The blockers for an agenda or record sheets that differ from the current data, those of the agenda first."""
+        """A Blocker for the meeting's agenda, and then for each record on it, that no longer matches the
+        current data.
+        """
         return outdated_contents(self.meeting, self.parts)
 
     def _url(self, route: str) -> str:

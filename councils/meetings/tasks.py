@@ -69,14 +69,17 @@ class SecretariatTaskSource(TaskSource):
         return rows if Role.SECRETARIAT in self.user.roles_today else rows.filter(~Exists(self.staff()))
 
     def staff(self) -> QuerySet:
-        """Return the role assignments of the users who could take a to-do's next step."""
+        """Return the role assignments that let a user act on these to-dos: by default, the council secretariat's."""
         return active_assignments(self.day)
 
     def meetings_ahead(self) -> list[Meeting]:
         return self.shared("councils.meetings_ahead", lambda: list(deadlines.meetings_ahead()))
 
     def due_with_papers(self, task: Task, deadline: AgendaDeadline | None, key: str) -> Task:
-        """Return the task linked to the deadline's meeting and due on its deadline for papers (資料の期限), if any."""
+        """Return the to-do with a link for the council meeting of `deadline`, due when papers must be in (資料の期限).
+
+        If `deadline` is None, the to-do is unchanged. If it has no day, only the link is set.
+        """
         if deadline is None:
             return task
         task = replace(task, step_url=deadline.url(key))
@@ -144,10 +147,11 @@ class MeetingsAhead(SecretariatTaskSource):
         return self.line(row, detail=detail, countdown=countdown, begins_on=begins_on, **step)
 
     def _reissue_task(self, row: WithAnnotations[Meeting, _Preparation]) -> Task | None:
-        """Return a to-do to reissue the convocation if the meeting's date, time or place has changed, or else None.
+        """Return a to-do to reissue a council meeting's notice (開催通知) if its date, time or place changed, else
+        None.
 
-        It is due immediately, since members still rely on the old convocation. After the approval request (決裁依頼),
-        the Dispatch provides the to-do.
+        It is due immediately, since members still rely on the old notice. Once approval of the new one is requested
+        (決裁依頼), this returns None, because the document's approval has a to-do of its own.
         """
         is_moved = row.status == MeetingStatus.CONVENED and hasattr(row, "convocation") and row.convocation.is_outdated
         if not is_moved or Dispatch.objects.of(NOTICE_KIND, row.pk).submitted().exists():

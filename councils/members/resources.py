@@ -170,7 +170,10 @@ class MemberResource(RegisterResource):
         return seats_named(roster, surname, given, cells.get("distinction", ""))
 
     def settle(self, draft: Draft) -> None:
-        """Convert the draft's alternative columns to the standard ones, and fill in the body and term of a new row."""
+        """Normalize an imported roster row's values, such as one period column into start and end dates.
+
+        For a new appointment, also fill in the council and the term of office.
+        """
         values = draft.values
         self._normalize_name(draft)
         for name, day in zip(("starts_on", "ends_on"), values.pop("period", (None, None)), strict=True):
@@ -439,7 +442,7 @@ def _date_errors(row: RosterRow) -> Faults:
 
 
 def _office_errors(row: RosterRow, officers: list[tuple[Appointment, OfficeHolding]]) -> list[Fault]:
-    """Return an error if an office would have two holders at once, or one member would hold both offices.
+    """Return an error if an imported roster row makes two members chair, or vice-chair, at once, or one member both.
 
     Mirrors `OfficeHolding.clean`.
     """

@@ -89,7 +89,9 @@ class MemberName(KnownText):
     kind = ValueKind.PERSON
 
     def clean(self, value: Any, row: Any = None, **kwargs: Any) -> str:
-        """Return the member's name without its mark, namesake distinction and title."""
+        """Return the member's bare name, without a leading symbol (◎), a suffix that tells namesakes
+        apart, or a title.
+        """
         return read_name(value).name
 
 

@@ -38,9 +38,9 @@ def live_headings(minutes: Minutes) -> dict[str, str]:
 
 
 def minutes_changes(minutes: Minutes) -> list[ChangedFact]:
-    """Return the changes to header fields, explainers, results and closed status since the minutes were finalized.
+    """Return what has changed in a meeting's record since its minutes were written; `[]` for published minutes.
 
-    Returns `[]` for published minutes.
+    This covers the header fields and, for each agenda item, who explained it, its result and whether it is public.
     """
     if minutes.status == MinutesStatus.PUBLISHED:
         return []
@@ -72,7 +72,7 @@ def _closed_since_settling(minutes: Minutes) -> list[ChangedFact]:
 
 
 def outdated_explainers(minutes: Minutes) -> list[ChangedFact]:
-    """Return a change for each agenda item whose explainer differs from the one in the finalized minutes."""
+    """Return a change for each agenda item whose explaining official (説明者) differs from the finalized minutes."""
     if not (minutes.settled_on and minutes.follows_record):
         return []
     is_said = Q(kind="", is_removed=False, speaker=F("item__explainer"), text__regex=EXPLANATION_LINE)

@@ -13,9 +13,9 @@ ACTION = "read_speech"
 
 
 def reads_all(actor: Actor) -> bool:
-    """Return whether the actor may read all closed sessions.
+    """Return whether the actor may read every council discussion that was closed to the public.
 
-    Only such a reader sees what was said between the items of a non-public meeting.
+    Only such a reader sees what was said between the agenda items of a non-public meeting.
     """
     return not isinstance(actor, User) or rules.may_on_all(actor, ACTION)
 

@@ -21,7 +21,7 @@ def invented_lines(minutes: Minutes) -> QuerySet[Utterance]:
 
 
 def is_outdated(line: Utterance) -> bool:
-    """Return whether the result of the utterance's agenda item changed after the utterance was created."""
+    """Return whether the result of an agenda item changed after this line of the minutes about it was created."""
     drafted = Utterance.history.filter(id=line.pk).earliest("history_id")
     changes = Outcome.history.filter(item=line.item_id, history_type="~", history_date__gte=drafted.history_date)
     return bool(changes.exists())

@@ -44,10 +44,10 @@ def attach_issued_reports(rows: Sequence[Statement], **kwargs: object) -> None:
 
 
 def send_enclosures(packet: Distribution, *, on: date, actor: Actor) -> None:
-    """Mark each unsent consultation letter (諮問書) and incident report in the packet as sent on the packet's date.
+    """Mark the unsent consultation letters (諮問書) and incident reports among a meeting's papers as sent with them.
 
-    An outdated packet is skipped, since it may lack a document, and so is a document that rejects the date. Recording
-    its sending then remains its owner's to-do.
+    They get the date on which `packet` was distributed. An outdated packet is skipped, since it may lack a document,
+    and so is a document for which that date is invalid. Recording its sending then remains its owner's to-do.
     """
     if packet.distributed_on is None or packet.paper_id is not None or is_outdated(packet):
         return

@@ -22,9 +22,10 @@ COMPANY_LISTS = ("subcontracts", "onward_partners")
 
 
 def has_summary(paper: MeetingPaper) -> bool:
-    """Return whether the meeting paper gets a generated summary page.
+    """Return whether a meeting paper on a department's proposal gets a generated summary page.
 
-    A paper written by the department needs one only for an addition (補足), a point (論点) or a change to a record.
+    A paper that the department wrote needs one only if it has a supplementary note (補足), the council is asked a
+    specific question (論点), or a record is being changed.
     """
     if not paper.is_from_filing:
         return False
@@ -76,9 +77,10 @@ def _facts(record: RecordVersion, paper: MeetingPaper) -> str:
 
 
 def _changed_items(before: RecordVersion, record: RecordVersion) -> Iterator[tuple[str, list[str], list[str]]]:
-    """Yield (field label, added items, removed items) for each list or text field of a changed record.
+    """Yield (field label, added items, removed items) for each company list or text field of a changed record.
 
-    Removals are not marked on the sheet. Additions are listed too, since removals alone would read as the whole change.
+    The printed record (記録票) does not mark removals. Additions are listed too, since removals alone would read as the
+    whole change.
     """
     kind = kind_of(record)
     for name in kind.editable:
@@ -93,7 +95,10 @@ def _changed_items(before: RecordVersion, record: RecordVersion) -> Iterator[tup
 
 
 def _with_moves(items: list[str], opposite: list[str]) -> list[str]:
-    """Return `items`, labelling as moved those that are also in `opposite` (both added and removed)."""
+    """Return the `items` added to (or removed from) a record's field, labelling as moved those also in `opposite`.
+
+    `opposite` has the items removed (or added).
+    """
     if IGNORES_MOVES.get():
         return items
     return [f"{item}（記載箇所の移動）" if item in opposite else item for item in items]
@@ -110,10 +115,10 @@ def _new_companies(record: RecordVersion, other: RecordVersion, name: str) -> li
 
 
 def _changed_categories(before: RecordVersion, record: RecordVersion) -> dict[str, str]:
-    """Return a dict from label to description for each sensitive-data category whose answer has changed.
+    """Return a dict from label to description for each changed answer on whether a record includes sensitive data.
 
-    No sheet prints these answers. A first answer of "not included" (含まない) is no change from what the council has
-    heard.
+    The printed record (記録票) does not show these answers. A first answer of "not included" (含まない) is no change
+    from what the council has heard.
     """
     lines = {}
     for name in CATEGORIES:

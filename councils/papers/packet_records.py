@@ -27,9 +27,10 @@ class RemainingRecords:
 
 
 def remaining_records(meeting: Meeting, papers: Sequence[MeetingPaper], today: date) -> RemainingRecords:
-    """Return the agenda's records that none of `papers` includes, with their position in the packet.
+    """Return the records (記録票) of the proposals on a meeting's agenda that none of its `papers` includes.
 
-    Each record appears once, although a proposal that is both consulted on and reported is on the agenda twice.
+    The result gives their position in the packet of meeting papers. Each record appears once, although a proposal that
+    is both consulted on and reported is on the agenda twice.
     """
     lines = [(part, line) for part in agenda.read(meeting) for line in part.lines if line.item.proposal is not None]
     routes = {(line.item.proposal_id, _route(line.item)) for _, line in lines}

@@ -21,8 +21,10 @@ DAY_OF_APPROVAL = "（決裁の日）"
 
 
 def bundle_of(letter: Letter) -> list[Letter]:
-    """Return the drafts that share the letter's approval, leading letter first; just the letter if it is
-    in no bundle.
+    """Return the drafts in an appeal that are approved together with `letter`, including it, the main one first.
+
+    The consultation of the review board (諮問書) is approved with its notices, and the ruling (裁決書) with the new
+    decision. Any other letter is returned alone.
     """
     lead_kind = LEADS.get(letter.kind, letter.kind)
     if letter.appeal_id is None or lead_kind not in COMPANIONS:
@@ -51,7 +53,11 @@ def is_drafted_ahead(letter: Letter) -> bool:
 
 
 def why_early(letter: Letter) -> str:
-    """Return a message if the letter cannot be issued until the consultation or ruling is made, else ""."""
+    """Return a message if an appeal's letter must wait for the event that it follows, else "".
+
+    A notice that the review board was consulted (諮問) waits for that consultation, and a new decision for the ruling
+    (裁決).
+    """
     if letter.kind not in LEADS or not is_drafted_ahead(letter):
         return ""
     if letter.kind == LetterKind.DECISION:
@@ -67,7 +73,10 @@ def parties_to_notify(appeal: Appeal) -> list[AppealParty]:
 
 
 def is_notified_ahead(party: AppealParty) -> bool:
-    """Return whether the party's consultation notice can be drafted early, because the consultation letter exists."""
+    """Return whether the notice telling an appeal's party that the review board is consulted can be drafted early.
+
+    It can if the party must be notified, and the consultation letter (諮問書) to the board exists.
+    """
     return party in parties_to_notify(party.appeal) and any(
         letter.stage not in (Status.DROPPED, Status.CANCELLED)
         for letter in prefetches.all_rows(party.appeal.case, "letters")
@@ -76,9 +85,10 @@ def is_notified_ahead(party: AppealParty) -> bool:
 
 
 def issued_lead(companion: Letter) -> Dispatch | None:
-    """Return the Dispatch of the issued letter that leads the companion's approval bundle.
+    """Return the Dispatch of the issued main letter with which `companion`, a letter in an appeal, shares approval.
 
-    Returns None if there is no such letter, or if the companion was rewritten after it was issued.
+    The main letter is the consultation of the review board (諮問書) or the ruling (裁決書). Returns None if there is no
+    such letter, or if `companion` was rewritten after it was issued.
     """
     if companion.appeal is None or companion.kind not in LEADS:
         return None

@@ -75,9 +75,9 @@ class Decision:
 
     @property
     def corrects(self) -> bool:
-        """Whether the decision grants a correction (訂正) or suspension of use (利用停止).
+        """Whether the decision grants the requested correction (訂正) or suspension of use (利用停止) of data.
 
-        This is already true before the new decision if a ruling has overturned a refusal on the merits.
+        If an appeal ruling has overturned a refusal on the merits, this is true even before the new decision is made.
         """
         is_examined = self.outcome.kind in (OutcomeKind.DECLINED, OutcomeKind.PARTLY_ACCEPTED)
         return self.kind in ACCEPTING if self.kind else is_examined

@@ -23,7 +23,10 @@ _FORMER_METHOD = "掲示場に掲示し、かつ、官報その他の公報ま�
 
 
 def notice_methods(ruled_on: date, today: date) -> str:
-    """Return the text that describes the legal method of a public notice begun between `ruled_on` and `today`."""
+    """Return guidance on how the law requires an appeal's ruling to be served by public notice (公示送達).
+
+    The method changed on a fixed date. Both methods are described if it lies after `ruled_on` and not after `today`.
+    """
     if today < _PRESENT_METHOD_FROM:
         return _FORMER_METHOD
     if ruled_on >= _PRESENT_METHOD_FROM:
@@ -37,9 +40,9 @@ def public_notice_of(party: AppealParty) -> AppealEvent | None:
 
 
 def deemed_served_on(notice: AppealEvent) -> date:
-    """Return the day on which a ruling counts as served by public notice.
+    """Return the day on which an appeal's ruling counts as served by public notice (公示送達).
 
-    That is the day after the two weeks, which count from the day after the notice began.
+    That is the day after a two-week period, which counts from the day after the notice began.
     """
     return notice.happened_on + NOTICE_PERIOD + timedelta(days=1)
 

@@ -75,13 +75,14 @@ class PersonForm(TwoColumnForm):
         ]
 
     def clean_who(self) -> str:
-        """Return the chosen person's key, or "" for the requester, who needs no row or name here."""
+        """Return the key of the person chosen as appellant or participant, or "" if it is the requester."""
         who: str = self.cleaned_data["who"]
         return "" if who == _REQUESTER else who
 
     def clean(self) -> dict[str, Any]:
-        """Require a name for "another third party" (その他の第三者), and reject a name or stray address for anyone
-        else.
+        """Require a name if "another third party" (その他の第三者) is chosen in `who`.
+
+        For anyone else, reject a name, and an address that would be ignored.
         """
         given = self.cleaned_data
         if given.get("who") == _OTHER and given.get("name") == "":
@@ -91,7 +92,7 @@ class PersonForm(TwoColumnForm):
         return given
 
     def has_stray_address(self) -> bool:
-        """Return whether an address was entered that would be ignored for the chosen person."""
+        """Return whether an address was entered that would be ignored for the person chosen in `who`."""
         return bool(self.cleaned_data.get("address"))
 
     @property
@@ -210,9 +211,9 @@ class ConsultAppealForm(TwoColumnForm):
 
     @staticmethod
     def of(appeal: Appeal) -> dict[str, Any]:
-        """Return the form's initial values.
+        """Return the initial date and number of the appeal's consultation of the review board.
 
-        The date is already stored if the consultation letter (諮問書) was issued.
+        The date defaults to today. It is already stored if the consultation letter (諮問書) was issued.
         """
         return {"consulted_on": appeal.consulted_on or timezone.localdate(), "number": appeal.consultation_number}
 
@@ -234,13 +235,16 @@ class VerdictsForm(TwoColumnForm):
     parts_note: str
 
     def implied_parts(self) -> part_rulings.Opened | None:
-        """Return the verdicts that the chosen conclusion implies for all parts, or None if each part needs its own."""
+        """Return {} (disclose nothing) if the chosen conclusion rejects the appeal or finds it inadmissible.
+
+        Otherwise return None: the user must choose for each withheld part.
+        """
         return {} if self.cleaned_data.get(self.parts_follow) in (Ruling.REJECTED, Ruling.INADMISSIBLE) else None
 
     def add_part_fields(self, appeal: Appeal, opened: part_rulings.Opened | None) -> None:
-        """Add the verdict fields for each withheld part that the appeal contests.
+        """Add fields for choosing whether to disclose each withheld part of a document that the appeal contests.
 
-        `opened` has the verdicts entered earlier; with None, nothing is preselected.
+        `opened` has the parts that were earlier chosen for disclosure; with None, nothing is preselected.
         """
         self.parts = {part_rulings.key_of(one): one for one in part_rulings.parts_at_issue(appeal)}
         order, self.optional_notes = list(self.fields), dict(self.optional_notes)
@@ -258,7 +262,10 @@ class VerdictsForm(TwoColumnForm):
         self.order_fields([*order[: order.index(self.parts_follow) + 1], *list(self.fields)[len(order) :]])
 
     def clean(self) -> dict[str, Any]:
-        """Validate the fields of each part, and replace them in the cleaned data with one mapping, `opened`."""
+        """Validate the choice made for each withheld part, and replace those fields in the cleaned data with `opened`.
+
+        It maps the key of each part to be disclosed to the portion that is disclosed, or to "" for all of it.
+        """
         given, opened = self.cleaned_data, {}
         answers = [(given.pop(f"part_{at}", ""), given.pop(f"opens_{at}", "")) for at in range(len(self.parts))]
         if not any(verdict or words for verdict, words in answers):
@@ -522,7 +529,7 @@ class RedecideForm(DocumentsForm):
 
     @staticmethod
     def of(appeal: Appeal) -> dict[str, Any]:
-        """Return the form's initial values from the entered decision.
+        """Return the form's initial values from the new decision that follows the appeal's ruling.
 
         Before one is entered, the withheld parts come from the overturned decision, less what the ruling discloses.
         """

@@ -15,7 +15,10 @@ from nerima_core.web.steps import Button, PendingEvent, Step, StepLink
 
 
 def wait_step(progress: RequestProgress, appeal: Appeal, wait: AppealWait) -> Step:
-    """Return the step that shows a pending event before the ruling, with buttons for recording what happens."""
+    """Return the workflow step that shows what an appeal is waiting for, with buttons for recording what happens.
+
+    That is a corrected appeal, a rebuttal, an oral hearing or the review board's opinion.
+    """
     if wait.expected is Expected.CORRECTION:
         title = "補正書の受領"
         labels = ("補正命令書の送付", "補正の期限")

@@ -139,9 +139,9 @@ def _quoted_defence(letter: Letter) -> str:
 
 
 def add_changes(letter: Letter, sections: list[dict[str, Any]]) -> None:
-    """Insert sections that list what the decision after a ruling newly discloses and newly withholds.
+    """Add to a letter's `sections` what the new decision after an appeal newly discloses and newly withholds.
 
-    They go into `sections` after the documents and their withheld parts.
+    The added sections follow those on the documents and their withheld parts.
     """
     if letter.appeal is None:
         return
@@ -194,9 +194,9 @@ def third_party_name_warnings(letter: Letter, words: Mapping[str, Any]) -> Itera
 
 
 def drafted_from(letter: Letter) -> str:
-    """Return a digest of the decision after a ruling that the letter reports, or "" if it reports none.
+    """Return a hash of the new decision, made after an appeal's ruling, that the letter announces; "" if none.
 
-    Comparing digests shows whether the decision was corrected after the letter was drafted.
+    Comparing hashes shows whether the decision was corrected after the letter was drafted.
     """
     appeal = letter.appeal
     if appeal is None or not letter.follows_ruling or not appeal.new_kind:

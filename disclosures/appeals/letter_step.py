@@ -38,8 +38,7 @@ class AppealLetterStep(LetterStep):
             self.desk_url = self.case.get_absolute_url()
 
     def _draft_next(self) -> str:
-        """Draft the letters that share this letter's approval, and return the next one's URL, or "" if this is the
-        last.
+        """Draft an appeal's letters that are approved together with this one; return the next one's URL, or "" if none.
 
         This letter must be complete, because the next form submits both.
         """

@@ -62,7 +62,7 @@ def _owed_notice(appeal: Appeal) -> str:
 
 
 def unsent_notices(appeal: Appeal) -> set[str]:
-    """Return the AppealParty date field names of the notices that are unsent and should be sent at this stage."""
+    """Return which notices to the appeal's parties are due but unsent, as the names of AppealParty date fields."""
     unsent = {
         name for party in rules.parties_of(appeal) for name in required_notices(party) if getattr(party, name) is None
     }

@@ -40,7 +40,7 @@ class ThirdPartyPeriod(NamedTuple):
 
     @property
     def runs_from(self) -> date:
-        """The day from which the two weeks count.
+        """The day from which the two-week wait before disclosure counts.
 
         An approval (決裁) on paper may backdate the decision, but never shortens the period.
         """
@@ -53,7 +53,7 @@ class ThirdPartyPeriod(NamedTuple):
 
 
 def third_party_period(party: AppealParty) -> ThirdPartyPeriod | None:
-    """Return the party's two-week waiting period before disclosure, or None if nothing is disclosed against them."""
+    """Return the two-week wait before data is disclosed against this third party's objection; None if none applies."""
     appeal, case = party.appeal, party.appeal.case
     if party.is_requester or not appeal.ruled_on or (case.kind, case.regime) != (RequestKind.DISCLOSURE, Regime.ACT):
         return None
@@ -71,9 +71,9 @@ def third_party_period(party: AppealParty) -> ThirdPartyPeriod | None:
 
 
 def awaits_decision(party: AppealParty) -> bool:
-    """Return whether an objecting third party's two weeks can start only with the decision after the ruling.
+    """Return whether an objecting third party's two-week wait before disclosure starts only with a new decision.
 
-    That is so when the ruling itself does not start the period for them.
+    That is so when the ruling on the appeal does not itself start the wait for them.
     """
     is_under_act = party.appeal.case.regime == Regime.ACT
     wait = third_party_period(party)

@@ -65,19 +65,28 @@ def disclosed_parts(appeal: Appeal, column: str) -> Opened | None:
 
 
 def as_text(opened: Opened | None) -> str:
-    """Serialize the verdicts on parts to JSON for `report_parts` or `ruling_parts`. None becomes ""."""
+    """Serialize an appeal's mapping of the withheld parts to disclose as JSON. None becomes "".
+
+    The result is stored in `report_parts` or `ruling_parts`.
+    """
     return "" if opened is None else json.dumps(opened, ensure_ascii=False, sort_keys=True)
 
 
 def disclosed_part_names(appeal: Appeal, column: str) -> list[str]:
-    """Return a line naming each part that the board's opinion or the ruling discloses, as `column` selects."""
+    """Return a line naming each withheld part of a document that an appeal found should be disclosed.
+
+    `column` selects whose finding: the review board's opinion (`REPORTED`) or the ruling (`RULED`).
+    """
     opened = disclosed_parts(appeal, column) or {}
     parts = {key_of(one): one for one in parts_at_issue(appeal)} if opened else {}
     return [name_of(one) + (opened[key] and f"のうち、{opened[key]}") for key, one in parts.items() if key in opened]
 
 
 def parts_still_withheld(appeal: Appeal, opened: Opened) -> list[DecryptedPart]:
-    """Return the parts that stay withheld after the verdicts `opened`, on their previous grounds."""
+    """Return the contested parts of documents that stay withheld after an appeal, on their previous grounds.
+
+    `opened` maps the key of each part to be disclosed to the portion that is disclosed, or to "" for all of it.
+    """
     return [
         one._replace(part=narrowed(one.part, words)) if (words := opened.get(key_of(one))) else one
         for one in parts_at_issue(appeal)
@@ -86,10 +95,10 @@ def parts_still_withheld(appeal: Appeal, opened: Opened) -> list[DecryptedPart]:
 
 
 def conclusion_of(appeal: Appeal, opened: Opened | None, chosen: str, field: str) -> str:
-    """Return the `chosen` conclusion or, if it is empty, the conclusion that the verdicts on the parts imply.
+    """Return an appeal's `chosen` conclusion or, if it is empty, the one implied by the parts to disclose, `opened`.
 
-    Raises ValidationError for `field` if the two disagree. Upholding (認容) fits any verdicts: an appeal may contest
-    only some parts, and a decision may be revoked on procedural grounds.
+    Raises ValidationError for `field` if the two disagree. Upholding (認容) fits any `opened`: an appeal may contest
+    only some withheld parts, and a decision may be revoked on procedural grounds.
     """
     if opened is None:
         return chosen

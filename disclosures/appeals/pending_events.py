@@ -72,6 +72,6 @@ def public_notice_wait(party: AppealParty) -> AppealWait | None:
 
 
 def paper_stages(appeal: Appeal) -> set[str]:
-    """Return the stages of the appeal's letters that are drafts, or are issued but not yet sent."""
+    """Return the workflow stages (`Dispatch.stage`) of the appeal's draft letters and its issued but unsent ones."""
     letters = [letter for letter in prefetches.all_rows(appeal.case, "letters") if letter.appeal_id == appeal.pk]
     return {letter.stage for letter in letters if letter.status == PaperStatus.DRAFT or letter.stage == Status.ISSUED}

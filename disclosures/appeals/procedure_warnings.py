@@ -114,7 +114,7 @@ def pending_hearing_matters(appeal: Appeal, on: date) -> list[str]:
 
 
 def why_moot(appeal: Appeal) -> str:
-    """Return a message if the office has since done what the requester's appeal demands, else ""."""
+    """Return a warning that the appeal is moot if the office has since done what the requester demands, else ""."""
     if appeal.ruled_on or appeal.is_by_third_party:
         return ""
     if appeal.outcome is None:

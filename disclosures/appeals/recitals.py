@@ -38,9 +38,10 @@ _DECIDED_AGAIN = "取り消した部分については、実施機関がこの�
 
 
 def facts_of(appeal: Appeal, *, names_parts: bool) -> Mapping[str, str]:
-    """Return the recitals of a written ruling, keyed by placeholder name.
+    """Return the placeholder values that recount an appeal in its written ruling, such as its course and submissions.
 
-    They are the same before and after the ruling's approval (決裁).
+    They are the same before and after the ruling's approval (決裁). `names_parts` also lists what later decisions
+    disclosed or withheld, which a third party must not see.
     """
     course = sorted(_course(appeal), key=itemgetter(0))
     return {

@@ -112,9 +112,10 @@ def results_after(appeal: Appeal) -> list[OutcomeKind]:
 
 
 def results_allowed(appeal: Appeal) -> list[OutcomeKind]:
-    """Return the results that a new decision may have after the appeal's ruling.
+    """Return the results that a new decision on the request may have after the appeal's ruling.
 
-    Data that was never examined may still be refused, or not be found.
+    If the overturned decision did not examine the data itself, the new one may still refuse it or find that it does not
+    exist.
     """
     if appeal.outcome is None or not overturns(appeal):
         return []
@@ -216,9 +217,9 @@ def parties_of(appeal: Appeal) -> list[AppealParty]:
 
 
 def first_served(appeal: Appeal) -> AppealParty | None:
-    """Return the party whose certified copy (謄本) is approved together with the draft ruling.
+    """Return the appeal's party whose certified copy of the ruling (謄本) is approved together with the draft ruling.
 
-    Returns None if no party is left to serve.
+    That is the first party to the proceedings, skipping a requester who has died. Returns None if there is none.
     """
     is_alive = appeal.case.death_known_on is None
     served = (one for one in parties_of(appeal) if one.role in IN_THE_PROCEEDINGS)

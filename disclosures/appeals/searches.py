@@ -34,8 +34,9 @@ def appeal_awaiting_redecision(case: DisclosureRequest) -> Appeal | None:
 
 
 def new_document_links(case: DisclosureRequest) -> dict[str, Model | None]:
-    """Return the field values that link a new document to an overturned decision and its appeal; {} if
-    none is pending.
+    """Return the field values that link a newly found document to a disclosure request's overturned decision.
+
+    They also link it to the appeal. Return {} if no successful appeal awaits a new decision.
     """
     appeal = appeal_awaiting_redecision(case)
     return {"outcome": appeal.outcome, "found_after": appeal} if appeal else {}
@@ -53,7 +54,10 @@ def editable_documents(case: DisclosureRequest) -> list[Document]:
 
 
 def decided(referral: Referral) -> QuerySet:
-    """Return the referral's documents that a decision already covers, except those found for a pending new decision."""
+    """Return the documents from a department's answer that a decision on the disclosure request already covers.
+
+    Those found after an appeal's ruling are excluded while the new decision is pending.
+    """
     documents = referral.documents.standing().exclude(outcome=None)
     appeal = appeal_awaiting_redecision(referral.case)
     return documents.exclude(found_after=appeal) if appeal else documents
@@ -65,13 +69,16 @@ def referrals_after(appeal: Appeal) -> list[Referral]:
 
 
 def awaited_referrals(case: DisclosureRequest) -> list[Referral]:
-    """Return the unanswered referrals that the new decision after a ruling is waiting for."""
+    """Return the unanswered requests to departments (照会) to search for documents again after an appeal's ruling.
+
+    The list is empty unless the disclosure request awaits a new decision.
+    """
     appeal = appeal_awaiting_redecision(case)
     return [referral for referral in referrals_after(appeal) if not referral.answered_on] if appeal else []
 
 
 def proposed_parts(appeal: Appeal) -> list[DecryptedPart]:
-    """Return the withheld parts that were entered with the documents found after the appeal's ruling."""
+    """Return the parts to withhold that were entered for documents found in a new search after the appeal's ruling."""
     return [
         DecryptedPart(document, row.opened("part"), row.ground, row.opened("reason"))
         for document in prefetches.active_rows(appeal.case, "documents")
@@ -94,9 +101,9 @@ def require_own_departments(appeal: Appeal, departments: Sequence[Department]) -
 
 @contextmanager
 def revising_documents(appeal: Appeal | None, actor: Actor, action: str) -> Iterator[None]:
-    """Wrap changes to the documents found after a ruling, and clear the drafted decision's result if they differ.
+    """Wrap edits of the documents found after an appeal's ruling; if they change, clear the draft decision's result.
 
-    The result must then be chosen again, so that no document is disclosed without a verdict.
+    The result must then be chosen again, so that no document is disclosed without having been decided on.
     """
     if appeal is None or not appeal.has_draft:
         yield

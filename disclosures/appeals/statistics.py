@@ -42,8 +42,9 @@ def _row_labels(appeal: Appeal, *, has_others: bool) -> tuple[str, str, str]:
 
 
 def _kind_in_force(outcome: Outcome, day: date) -> str:
-    """Return the result in force on `day` after the office's own revisions; "" after a revocation
-    (職権取消し) alone.
+    """Return the kind of the disclosure decision in force on `day`, after the office's own revisions of it.
+
+    Returns "" if the decision was revoked (職権取消し) without a new one.
     """
     decision = decision_in_force(last_revision(outcome, day), day)
     return "" if decision.kind == OutcomeKind.REVOKED else decision.kind

@@ -97,9 +97,9 @@ def stays_of(outcome: Outcome) -> list[Stay]:
 
 
 def require_no_execution(appeal: Appeal) -> None:
-    """Raise DomainError if a recorded disclosure falls within one of the appeal's stays.
+    """Raise DomainError if a disclosure is recorded as carried out while the appeal had it suspended (執行停止).
 
-    A disclosure on the stay's first day counts as having come before it.
+    A disclosure on the suspension's first day counts as having come before it.
     """
     for stay in stays_in(appeal):
         for row in appeal.case.executions.standing().filter(executed_on__gt=stay.order.happened_on):
@@ -111,9 +111,9 @@ def require_no_execution(appeal: Appeal) -> None:
 
 
 def last_day_to_apply(outcome: Outcome, told_on: date) -> date | None:
-    """Return the deadline (申出の期限) to apply for a disclosure notified on `told_on`.
+    """Return the requester's deadline (申出の期限) to ask for a disclosure, notified on `told_on`, to be carried out.
 
-    Returns None while a stay is in force. The period starts again when the stay ends.
+    Returns None while an appeal suspends the disclosure (執行停止). The period starts again when the suspension ends.
     """
     ends = [stay.ended_on for stay in stays_of(outcome)]
     return None if None in ends else application_deadline(policy_of(outcome.case), max([told_on, *filter(None, ends)]))

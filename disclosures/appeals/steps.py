@@ -128,10 +128,10 @@ def _hearing(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
 
 
 def _pending_event_steps(progress: RequestProgress, appeal: Appeal, *expected: Expected) -> Iterator[Step]:
-    """Yield a step for each of the appeal's pending events of the `expected` kinds.
+    """Yield a step for each thing of the `expected` kinds that the appeal awaits from outside, such as a reply.
 
-    The office need not wait for a party: a letter in progress takes precedence, and so does the wait for the review
-    board.
+    The wait for a party becomes optional while a letter is in progress, or while the review board has the appeal and
+    the party's deadline has not passed.
     """
     is_with_board = bool(appeal.consulted_on and not appeal.reported_on)
     for wait in waits_of(appeal, progress.today):
@@ -160,8 +160,9 @@ def _draft_ruling(progress: RequestProgress, appeal: Appeal, *, waits: bool) -> 
 
 
 def _companion(progress: RequestProgress, title: str, subject: Subject) -> Iterator[Step]:
-    """Yield an optional step for a draft that shares another letter's approval (決裁), so that it never precedes that
-    letter.
+    """Yield an optional step for an appeal's draft letter that is approved (決裁) together with another letter.
+
+    It is optional so that it never becomes the next step ahead of that letter.
     """
     if draft := progress.letter(subject, PaperStatus.DRAFT):
         note = f"{LetterKind(LEADS[draft.kind]).label}と併せて決裁を受け、その後に発出します。"

@@ -52,7 +52,9 @@ class NumberForm(ConditionalForm):
 
     @property
     def first_fields(self) -> list[BoundField]:
-        """The fields shown first, without those that are displayed next to the letter."""
+        """The form's main fields, except those shown next to the letter, such as its number and the
+        sender's details.
+        """
         with_letter = ("number", "checked_titles", *sender_settings.NAMES)
         return [field for field in super().first_fields if field.name not in with_letter]
 
@@ -204,7 +206,9 @@ class LetterFormRow:
 
     @property
     def is_asked(self) -> bool:
-        """Whether the entry has no value yet, so that its fields are shown with their own labels."""
+        """Whether this row of the letter editor has no value yet, so that its fields are shown with
+        their own labels.
+        """
         return not self.value
 
 
@@ -223,10 +227,10 @@ class RowsForm(LetterForm):
         is_overtaken: bool,
         is_replacement: bool,
     ) -> None:
-        """Build the letter's fields, and bind the form to `sent` with defaults for the missing values.
+        """Build the letter's fields, and bind the form to the submitted data `sent`, with defaults for missing values.
 
         `is_overtaken` means that someone has saved the letter since it was shown. The user's edits are then matched to
-        the fields by their plain names.
+        the fields by name, ignoring the checksum at the end of the name.
         """
         words = decrypt_letter(letter)
         self.is_new = stored is None or _EXECUTION not in LetterForm.of(stored) | decrypt_letter(stored).get(
@@ -265,8 +269,9 @@ class RowsForm(LetterForm):
         self.data["lock"], self.is_bound = letter.lock, True
 
     def _edited(self, sent: Mapping[str, object]) -> dict[str, str]:
-        """Return the submitted texts that differ from the draft text they were shown with, keyed by
-        plain field name.
+        """Return the texts in the submitted data `sent` that the user edited, keyed by field name without its checksum.
+
+        The checksum at the end of a field's HTML name identifies the draft text that the field was shown with.
         """
         edited = {}
         for name, text in ((name, str(text).replace("\r\n", "\n")) for name, text in sent.items()):
@@ -318,10 +323,10 @@ class RowsForm(LetterForm):
         return {name: found[name] for name, found in names if name}
 
     def rows(self, gaps: Sequence[Blocker], *, has_all: bool) -> list[LetterFormRow]:
-        """Return the editor's entries: the purpose of use (利用目的), the execution lines (開示の実施), and fields with
-        `gaps`.
+        """Return the rows of the letter editor, each with its label, text and fields.
 
-        With `has_all`, every printed section is included.
+        They are the purpose of use (利用目的), each line on how the disclosure is carried out (開示の実施), and the
+        fields that have a problem in `gaps`. With `has_all`, every printed section is included.
         """
         given, found = self.cleaned_data, []
         if _PURPOSE in self.fields:

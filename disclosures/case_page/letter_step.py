@@ -50,9 +50,9 @@ _WEAK_REASON = "理由の記載に注意点があります。通知書の欄の�
 
 
 class LetterStep(FormStep):
-    """A case page step that edits the `stored` draft letter, or a new letter on the subject `about`.
+    """A form on a disclosure request's page that edits the `stored` draft letter, or a new one about `about`.
 
-    With `decides` it also edits the draft decision.
+    With `decides` it also edits the request's draft decision.
     """
 
     template_name = "disclosures/desk/letter_step.html"
@@ -95,9 +95,10 @@ class LetterStep(FormStep):
 
     @cached_property
     def previewed(self) -> NumberForm:
-        """The form from which the preview is built. It is never saved with an assumed result.
+        """The form from which the letter's preview is built.
 
-        Until a result is chosen, this is a copy with the disclosure that the departments' answers imply.
+        Until the user chooses the decision's result, this may be a copy that assumes the full or partial disclosure
+        implied by the request's documents and withheld parts. That copy is never saved.
         """
         form = self.form
         if not isinstance(form, DecisionForm) or form["kind"].data or form.suggested_kind not in SHOWING:
@@ -117,9 +118,9 @@ class LetterStep(FormStep):
 
     @cached_property
     def letter(self) -> Letter | None:
-        """The unsaved letter as it would be saved, before the edits to its own fields.
+        """The letter as this step would save it, without the user's edits to the letter's own fields. It is not saved.
 
-        None if the decision is incomplete or invalid.
+        None if the request's decision, or another form of the step, is incomplete or invalid.
         """
         if all([form.is_valid() for form in self._forms()]):  # noqa: C419  each shows its errors
             with errors_to_form(self.previewed), sender_settings.previewed(self.previewed.cleaned_data):

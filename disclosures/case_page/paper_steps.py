@@ -33,7 +33,10 @@ def paper_state(steps: list[Step]) -> PaperState | None:
 
 
 def without_barred_sending(steps: list[Step]) -> list[Step]:
-    """Return the steps, with the current one replaced by a cancellation if its issued letter must not be sent."""
+    """Return a request's steps, with the current one changed to "cancel the letter" if that must not be sent.
+
+    That is an issued, unsent letter that contains words which have since been blacked out.
+    """
     step = current_step(steps)
     if step is None or step.paper is None or step.paper.stage != Status.ISSUED:
         return steps

@@ -64,7 +64,7 @@ def previewed(given: Mapping[str, str]) -> Iterator[None]:
 
 
 def preview_signer(letter: Letter, given: Mapping[str, str]) -> None:
-    """Add the entered name to an unsaved letter's issuer, if the issuer is the municipality's head."""
+    """Append the entered `head_name` to an unsaved letter's issuer line, if the issuer is the municipality's head."""
     words = decrypt_letter(letter)
     if given.get("head_name") and words["issuer"] == organ_name():
         encrypt_letter(letter, words | {"issuer": f"{words['issuer']}　{given['head_name']}"})

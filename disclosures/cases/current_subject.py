@@ -11,10 +11,10 @@ from nerima_core.common.wareki import format_date
 
 
 def current_subject_text(case: DisclosureRequest, until: date = date.max) -> str:
-    """Return the request's subject as worded on the day `until`, with a note for a correction and each partial
-    withdrawal.
+    """Return the description of the data that the request asks for, as worded on the day `until`.
 
-    It includes no document title, because a letter may have to keep a document secret.
+    A note is added for a correction and for each partial withdrawal. It includes no document title, because a letter
+    may have to keep a document secret.
     """
     subject, lines, mended_on = case.opened("subject"), [], date.min
     for mended in prefetches.active_rows(case, "corrections"):

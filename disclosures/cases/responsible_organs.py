@@ -49,8 +49,10 @@ class ResponsibleOrgans:
         return found
 
     def _asked(self) -> list[Department]:
-        """Return the departments to which the request was referred, or if there are none, those that disclosed the
+        """Return the departments that were asked about the request, or if none were, those that earlier disclosed the
         data.
+
+        The latter exist only for a request to correct data or suspend its use.
         """
         return [row.department for row in self._referrals.values() if not row.is_removed] or self._disclosers
 
@@ -132,13 +134,14 @@ class ResponsibleOrgans:
         return self.of_outcome(appeal.outcome) if appeal.outcome else self.of_case()
 
     def documents(self, outcome: Outcome) -> list[Document]:
-        """Return the decision's documents, except those found after a ruling overturned it."""
+        """Return the documents that a disclosure decision covers, except those found after an appeal overturned it."""
         return [document for document in self._documents if outcome.covers(document) and not document.found_after_id]
 
     def documents_held(self, outcome: Outcome, organ: Organ, *, is_overturned: bool = False) -> list[Document]:
-        """Return the decision's documents that `organ` holds and may name; [] if it refuses to confirm their existence.
+        """Return the documents of a disclosure decision that the authority `organ` (実施機関) holds.
 
-        With `is_overturned`, that refusal is ignored and the documents found after the ruling are included.
+        Returns [] if the decision refuses to say whether they exist. With `is_overturned`, that refusal is ignored and
+        the documents found after the appeal's ruling are included.
         """
         if outcome.kind == OutcomeKind.EXISTENCE_REFUSED and not is_overturned:
             return []

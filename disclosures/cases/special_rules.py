@@ -32,9 +32,9 @@ EXCHANGE_RECORD_NOTE = (
 
 
 def allegations(case: DisclosureRequest, bodies: Collection[Body]) -> list[str]:
-    """Return descriptions of the violations that a suspension request (利用停止請求) to these bodies may allege.
+    """Return the violations that a request to suspend data use (利用停止請求) may allege against these bodies.
 
-    Returns [] for other kinds of request, and for exchange logs.
+    Returns [] for other kinds of request, and for requests about My Number exchange logs (情報提供等記録).
     """
     if case.kind != RequestKind.SUSPENSION or case.is_exchange_record:
         return []
@@ -51,8 +51,9 @@ def notes(case: DisclosureRequest, bodies: Collection[Body]) -> list[str]:
 
 
 def is_barred(case: DisclosureRequest, kind: OutcomeKind) -> bool:
-    """Return whether 番号法第31条第1項 forbids this result: an exchange log can be neither transferred
-    nor suspended.
+    """Return whether 番号法第31条第1項 forbids this result of a request about My Number exchange logs.
+
+    Such a request cannot be transferred to another organ, and the use of the logs cannot be suspended.
     """
     is_suspended = case.kind == RequestKind.SUSPENSION and kind in ACCEPTING
     return case.is_exchange_record and (kind == OutcomeKind.TRANSFERRED or is_suspended)

@@ -34,9 +34,10 @@ def date_if_sent_expression(name: str, **only: object) -> Case:
 
 
 def is_of_earlier_term(case: DisclosureRequest, letter: Letter) -> bool:
-    """Return whether the letter announces an extension or mass notice (84条) that is not the current one.
+    """Return whether the letter announces a deadline extension that is not the request's current one.
 
-    That is one that has since been revoked, recorded again or extended further.
+    That is one that has since been revoked, recorded again or extended further. The special extension for a very large
+    request (84条) counts as one.
     """
     if letter.kind not in TERMS:
         return False
@@ -46,9 +47,10 @@ def is_of_earlier_term(case: DisclosureRequest, letter: Letter) -> bool:
 
 
 def is_of_revoked_term(case: DisclosureRequest, letter: Letter) -> bool:
-    """Return whether the letter announces an extension or mass notice (84条) that was revoked or recorded again.
+    """Return whether the letter announces a deadline extension that was since revoked or recorded again.
 
-    An extension that was merely followed by another one stays valid.
+    The special extension for a very large request (84条) counts as one. An extension that was merely followed by
+    another one stays valid.
     """
     if letter.kind == LetterKind.EXTENSION and letter.extension_round < len(case.earlier_extensions):
         return letter.paper_day < date.fromisoformat(case.earlier_extensions[letter.extension_round]["entered_on"])
@@ -56,7 +58,11 @@ def is_of_revoked_term(case: DisclosureRequest, letter: Letter) -> bool:
 
 
 def unsent_notice_blockers(case: DisclosureRequest, *, with_hearings: bool = True) -> list[str]:
-    """Return a message for each kind of unsent letter that blocks the decision: correction requests and hearings."""
+    """Return a message for each kind of unsent letter that blocks the decision on a disclosure request.
+
+    One kind asks the requester to correct the request. The other, checked only `with_hearings`, asks a third party for
+    an opinion.
+    """
     found = []
     if any(row.is_notice_unsent and not row.corrected_on for row in prefetches.active_rows(case, "corrections")):
         found.append("補正を求める通知が未送付です。送付するか、補正を取り消してください。")
@@ -76,9 +82,10 @@ def _was_posted() -> Exists:
 
 
 def open_part_by(case: DisclosureRequest, deadline: Deadline) -> date | None:
-    """Return the deadline for the first part under 84条, or None once a decision has been sent or if there is none.
+    """Return the deadline for deciding the first part of a very large disclosure request (84条).
 
-    If the mass notice was recorded without saying whether it was sent, any recorded result meets this deadline.
+    Return None if there is no such deadline, or once a decision has been sent. If the 84条 extension was recorded
+    without saying whether its notice was sent, any recorded result meets this deadline.
     """
     if deadline.part_by is None or not case.pk:
         return deadline.part_by

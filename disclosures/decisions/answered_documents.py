@@ -25,7 +25,10 @@ class AnsweredDocument:
 
 
 def copy_of_documents(referral: Referral) -> str:
-    """Serialize the referral's current documents and withheld parts to JSON, for its `answered_documents` column."""
+    """Return a JSON snapshot of the documents and withheld parts that a department reported for a disclosure request.
+
+    It is for the referral's `answered_documents` column.
+    """
     documents = list(referral.documents.standing())
     parts: dict[int, list[ShownPart]] = {}
     for row in Withholding.objects.standing().filter(document__in=documents).select_related("ground"):

@@ -14,8 +14,9 @@ def follows_decision(referral: Referral) -> bool:
 
 
 def earlier_answers(referral: Referral) -> list[Referral]:
-    """Return the referral's earlier versions, as last answered before each decision that precedes its
-    current answer.
+    """Return the department's superseded answers on which earlier decisions on a disclosure request were based.
+
+    Each is the referral (所管課への照会) as it was last answered before such a decision.
     """
     decisions = _earlier_decisions(referral)
     if not decisions:
@@ -38,9 +39,10 @@ def earlier_answers(referral: Referral) -> list[Referral]:
 
 
 def _earlier_decisions(referral: Referral) -> list[Outcome]:
-    """Return the request's decisions made before the referral's current answer; all of them while it is unanswered.
+    """Return the decisions on a disclosure request that precede the department's current answer to the referral.
 
-    A decision on the day of the answer is included only if it was revised, which saves queries for other requests.
+    While it is unanswered, return them all. A decision on the day of the answer is included only if it was revised,
+    which saves queries for other requests.
     """
     outcomes = prefetches.active_rows(referral.case, "outcomes")
     revised = {row.earlier_id for row in outcomes} | {row.pk for row in outcomes if row.awaits}

@@ -41,10 +41,10 @@ OWED_BY_OFFICE = _OF_THE_OFFICE & _is_after(_GRANTED_ON, "case__remedied_on")
 
 
 class Remedy(NamedTuple):
-    """A granted correction or suspension that one holder of the data must carry out.
+    """A granted correction or suspension of use of personal data, which one holder of the data must carry out.
 
-    `holder` stores the day on which it was done. `outcome` is the latest decision that requires something of that
-    holder.
+    `holder`, a referral to a department or else the request itself, stores the day on which it was done. `outcome` is
+    the latest decision that requires something of that holder.
     """
 
     holder: Referral | DisclosureRequest
@@ -53,14 +53,18 @@ class Remedy(NamedTuple):
 
     @property
     def is_owed(self) -> bool:
-        """Whether the grant is outstanding: it has not been carried out, nor has the request been closed, since it was
-        made.
+        """Whether the granted correction or suspension of use is still to be carried out.
+
+        It is not if it was carried out, or the request was closed, on or after the day it was granted.
         """
         return self.granted_on > max(self.holder.remedied_on or date.min, self.outcome.case.closed_on or date.min)
 
 
 def remedies_of(case: DisclosureRequest) -> list[Remedy]:
-    """Return a Remedy for each holder that must correct or suspend data; [] until a grant was notified or ruled."""
+    """Return a Remedy for each holder of a requester's data that must correct it or suspend its use.
+
+    The list is empty until a decision granting the request was notified, or an appeal's ruling granted it.
+    """
     if case.kind == RequestKind.DISCLOSURE or not (granted := list(_GRANTS.filter(case=case).select_related("case"))):
         return []
     holding = _HOLDING.filter(case=case).annotate(grant=Subquery(_OF_REFERRAL.values("pk")))
@@ -69,14 +73,18 @@ def remedies_of(case: DisclosureRequest) -> list[Remedy]:
 
 
 def remedy_of(holder: Referral | DisclosureRequest) -> Remedy | None:
-    """Return the correction or suspension required of this holder, or None if there is none."""
+    """Return the granted correction or suspension of use of personal data that `holder` must carry out, or None.
+
+    `holder` is the referral to a department that holds the data, or the request itself if there is no such department.
+    """
     case = holder.case if isinstance(holder, Referral) else holder
     return next((one for one in remedies_of(case) if one.holder == holder), None)
 
 
 def remedied_on(case: DisclosureRequest) -> date | None:
-    """Return the day by which everything granted was carried out; None while any is outstanding or
-    nothing was granted.
+    """Return the day by which all corrections or suspensions of use granted on a request were carried out.
+
+    Return None while any is outstanding, or if nothing was granted.
     """
     remedies = remedies_of(case)
     if any(one.is_owed for one in remedies):

@@ -105,7 +105,9 @@ class HandoverPlan:
 
     @cached_property
     def returned(self) -> Execution | None:
-        """The execution whose posted copies came back undelivered and are still at the office, or None."""
+        """The Execution (開示の実施) in which copies were posted that came back undelivered and are still here, or
+        None.
+        """
         if self.documents:
             postings = self.executions if any(row.is_returned for row in self.documents) else []
         else:
@@ -135,7 +137,10 @@ class HandoverPlan:
 
     @cached_property
     def preparation_days(self) -> int | None:
-        """The number of days that the notice gave for sending by the agreed method, or None if it gave none."""
+        """The days that the decision notice said the office needs to send the copies, or None if it gave none.
+
+        Online delivery has its own figure.
+        """
         told = notified_values_of(self.letter)
         return told.online_days if self.method == Method.ONLINE else told.preparation_days
 
@@ -164,7 +169,7 @@ class HandoverPlan:
 
     @cached_property
     def is_for_some_sheets(self) -> bool:
-        """Whether the application (申出) is for only some sheets, as its cost is below that of all copies.
+        """Whether the requester's application (申出) asks for only some pages, as its cost is below that of all copies.
 
         It does not say how many.
         """
@@ -183,8 +188,8 @@ class HandoverPlan:
     def copy_cost(self, method: str, documents: Collection[DisclosedDocument], quantity: Quantity) -> int | None:
         """Return the cost in yen of copying the documents by `method`, or None if it cannot be computed.
 
-        A cost entered in the application takes precedence. Returned copies are free, since they were charged when
-        posted.
+        A cost entered with the requester's pending application for this method (申出) takes precedence. Copies that
+        came back undelivered are free, since they were charged when posted.
         """
         application = self.application if self.has_unmet_application else None
         if application and application.method == method and application.copy_cost is not None:
@@ -195,8 +200,9 @@ class HandoverPlan:
         return cost_of(quantity, self.schedule, method)
 
     def postage(self, method: str) -> int | None:
-        """Return the postage in yen: 0 unless `method` is by post, and None if neither the notice nor an application
-        has it.
+        """Return the postage in yen for sending the copies: 0 unless `method` is by post, and None if it is unknown.
+
+        It comes from the requester's application for that method (申出) if there is one, else from the decision notice.
         """
         if method != Method.SENDING:
             return 0
@@ -206,7 +212,9 @@ class HandoverPlan:
 
     @cached_property
     def cost(self) -> int | None:
-        """The cost in yen of the due documents including postage, or None if it cannot be computed."""
+        """The cost in yen of copying the `due_documents` for the requester, with postage; None if it cannot be
+        computed.
+        """
         copy_cost = self.copy_cost(self.method, self.due_documents, self.quantity(self.due_documents))
         postage = self.postage(self.method)
         return None if copy_cost is None or postage is None else copy_cost + postage
@@ -249,7 +257,9 @@ class HandoverPlan:
 
     @property
     def until(self) -> date:
-        """The last day on which the office simply waits for the requester."""
+        """The last day on which the office waits for the requester's next step, such as a visit, before
+        following up.
+        """
         if self.stage == Stage.VISIT and self.wished_on:
             return self.wished_on
         if self.application:
@@ -262,9 +272,7 @@ class HandoverPlan:
 
 
 def plans_of(case: DisclosureRequest, awaited: Sequence[AwaitedExecution], today: date) -> list[HandoverPlan]:
-    """Return a handover Plan for each `awaited` disclosure, and for each decision whose copies were requested after
-    viewing.
-    """
+    """Return a HandoverPlan for each `awaited` disclosure, and for each whose copies were requested after viewing."""
     outcomes = [row.outcome for row in awaited]
     plans = [HandoverPlan(outcome, today) for outcome in outcomes]
     for outcome in prefetches.active_rows(case, "outcomes"):

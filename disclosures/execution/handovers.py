@@ -30,14 +30,17 @@ class DisclosedDocument(NamedTuple):
 
     @property
     def is_copied(self) -> bool:
-        """Whether the requester has a copy of the document, so that another one would be charged again."""
+        """Whether the requester has received a copy of the document, rather than only viewing it.
+
+        Another copy would be charged again.
+        """
         return bool(self.methods - {Method.READING})
 
 
 def document_names(case: DisclosureRequest) -> dict[Document, str]:
-    """Return a dict from each document to a label such as 文書1, numbered as on the request's page.
+    """Return a dict from each document to a label such as 文書1, numbered as on the disclosure request's page.
 
-    Titles are encrypted.
+    The label stands in for the title, which is encrypted.
     """
     return {one: f"文書{number}" for number, one in enumerate(prefetches.active_rows(case, "documents"), 1)}
 

@@ -20,7 +20,7 @@ class Settlement:
 
 
 class Account:
-    """The balance of payments and charges for a decision's copies.
+    """The balance of a requester's payments and the charges for copies under one disclosure decision.
 
     A decision shares its account with those that it replaced, so that no payment is lost.
     """
@@ -46,12 +46,12 @@ class Account:
 
     @property
     def owed(self) -> int:
-        """The amount in yen still unpaid for the executions so far."""
+        """The amount in yen that the requester still owes for the disclosures carried out so far."""
         return sum(settlement.owed for settlement in self.settlements.values())
 
     @property
     def credit(self) -> int:
-        """The amount in yen that was received or waived but is not yet allocated to an execution."""
+        """The amount in yen that was received or waived but not yet applied to the charge for any disclosure."""
         return sum(self._unused.values())
 
     @property

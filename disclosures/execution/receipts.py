@@ -22,9 +22,9 @@ def receipt_values(outcome: Outcome, amount: int, paid_on: date) -> dict[str, in
 
 
 def paid_for(payment: Payment) -> tuple[Quantity, int]:
-    """Return the quantity of copies and the postage that the payment covers.
+    """Return the quantity of copies and the postage that a disclosure requester's payment covers.
 
-    They are derived from the account if the payment has not stored them.
+    If the payment has not stored them, they are worked out from the decision's charges and payments.
     """
     if payment.postage is not None:
         return Quantity(payment.sheets or 0, payment.colour_sheets or 0, payment.discs or 0), payment.postage

@@ -98,7 +98,7 @@ def blanks_of(text: str, heading: str = "", keys: Sequence[str] | None = None) -
 
 
 def likely_name(blank: Blank) -> str:
-    """Guess the stored name of an unnamed blank, such as "first_day", from the text around it; "" if unknown."""
+    """Guess the placeholder name, such as "first_day", of a letter's unnamed blank from the text around it, or ""."""
     is_start = blank.after.removeprefix(HOUR).startswith(FROM)
     if blank.kind == BlankKind.DAY and "実施できる" in blank.name:
         return "first_day" if is_start else "last_day"

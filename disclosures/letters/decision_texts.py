@@ -13,8 +13,10 @@ _SENTENCE = re.compile(r"[^。]+。?")
 
 
 def decision_facts(letter: Letter, outcome: Outcome) -> dict[str, str]:
-    """Return the placeholder values `remarks`, `absent_part` and `absent_reason` that apply to this
-    letter's addressee.
+    """Return the letter's placeholder values for a decision's reason (`remarks`) and for data that is not held.
+
+    The latter are `absent_part` and `absent_reason`. Values that do not apply are left out; a letter to a third party
+    gets none.
     """
     if letter.is_to_third_party or _withholds_nothing_itself(letter, outcome):
         return {}

@@ -48,7 +48,10 @@ class Defaults:
                 self.unfit |= {"first_day", "last_day"}
 
     def of(self, blank: Blank) -> str:
-        """Return the default text for a blank, or "" if there is no setting or it does not suit this request."""
+        """Return the default text for a fill-in blank of a disclosure notice, from the office's settings.
+
+        Return "" if there is no setting or it does not suit this request.
+        """
         value = None if (name := _setting(blank)) in self.unfit else getattr(self.policy, name, None)
         if value is not None and name.endswith("_day"):
             return format_date(OfficeDays().open_day(self.since + timedelta(days=value)))
@@ -81,7 +84,10 @@ def counter_hours() -> str:
 
 
 def new_settings(letter: Letter, filled: Iterable[tuple[Blank, str]]) -> dict[str, object]:
-    """Return the values entered in a letter's blanks that can fill ExecutionPolicy fields that are still empty."""
+    """Return, by field name, the values entered in a letter that can become the office's default settings.
+
+    Only ExecutionPolicy fields that are still empty are included. A date becomes a number of days.
+    """
     known = Defaults(letter)
     values: dict[str, object] = {}
     for blank, text in filled:
@@ -101,10 +107,10 @@ def _setting(blank: Blank) -> str:
 
 
 def source_of(blanks: Iterable[Blank], fact: str) -> str:
-    """Return a label that says where a line of the disclosure section (開示の実施) gets its value.
+    """Return a label for where a notice's line on how data is disclosed (開示の実施) gets its value.
 
-    The source is the office's settings if they fill one of `blanks`, else that of the placeholder `fact`, else the
-    layout.
+    It names the office's settings if they fill one of the line's `blanks`, else the source of the placeholder `fact`
+    (page count or fees), else the letter's template (様式).
     """
     return _SOURCES.get("office" if any(map(_setting, blanks)) else fact, "様式")
 
@@ -124,7 +130,7 @@ def purposes_of(letter: Letter) -> dict[Department, dict[str, str]]:
 
 
 def earlier_purpose(letter: Letter) -> str:
-    """Return the purpose of use stated in the notice of the appealed or replaced decision, or "".
+    """Return the data's purpose of use as stated in the notice of the appealed or replaced decision, or "".
 
     A supplementary decision inherits none, because it covers other documents.
     """

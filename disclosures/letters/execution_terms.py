@@ -69,7 +69,10 @@ def _too_early(paper_day: date) -> str:
 
 
 def offered_days(text: str, paper_day: date) -> list[date]:
-    """Return the sorted dates in the lines of `text` that say when the requester may visit."""
+    """Return the sorted dates in the lines of a disclosure notice's `text` that say when the requester may visit.
+
+    A date without a year is read as its next occurrence on or after `paper_day`, the notice's date.
+    """
     lines = [line for line in text.splitlines() if ITEMS[1] in line]
     return sorted(day for line in lines for day in days_in(line, paper_day))
 
@@ -88,7 +91,11 @@ def hours_in(text: str) -> dict[str, str]:
 
 
 def with_day(text: str, name: str, old: date, new: date) -> str:
-    """Replace the `first_day` or the `last_day` in the text of a letter that stores no values."""
+    """Replace `old` with `new` as the first or last day on which disclosure is offered, in a notice's `text`.
+
+    `name` is "first_day" or "last_day". It is for letters that have these dates only in their text, not as stored
+    values.
+    """
     ending = "から" if name == "first_day" else "まで"
     lines = text.split("\n")
     for place, line in enumerate(lines):

@@ -133,9 +133,10 @@ def changes_of(letter: Letter, words: Words) -> list[ChangedFact]:
 
 
 def _is_only_reworded(letter: Letter, change: ChangedFact) -> bool:
-    """Return whether a changed fact differs only by an earlier release's wording: a repeated reason or two cited dates.
+    """Return whether a fact in a draft letter differs only because an earlier release worded it differently.
 
-    Such a draft is still correct, and keeps its approval.
+    That release repeated the decision's reason for each withheld part, or cited a decision with two dates. Such a draft
+    is still correct, and keeps its approval.
     """
     if as_notified(change.before) == change.after:
         return True
@@ -170,7 +171,10 @@ def new_cover(letter: Letter) -> Words:
 
 
 def new_figures(letter: Letter, words: Words) -> list[ChangedFact]:
-    """Return the changes to the sheet counts and copy cost since an issued decision notice was drafted."""
+    """Return how the documents' details and the copy fee have changed since an issued decision notice was drafted.
+
+    The details include the number of sheets. Returns [] for any other letter.
+    """
     is_issued = letter.kind == LetterKind.DECISION and letter.stage in (Status.ISSUED, Status.SENT, UNDELIVERED)
     if not is_issued or redraft_merge.FACTS not in words or not letter.case.copies.exists():
         return []
@@ -179,9 +183,9 @@ def new_figures(letter: Letter, words: Words) -> list[ChangedFact]:
 
 
 def _proven_changes(letter: Letter, words: Words, person: Mapping[str, str]) -> Iterator[str]:
-    """Yield the labels of the facts that have demonstrably changed, for a draft that has no snapshot.
+    """Yield the labels of the request's facts that are known to have changed since an old draft letter was made.
 
-    A draft of an earlier release stores only digests of some of its parts.
+    A draft of an earlier release has no snapshot of those facts, only digests of some of its parts.
     """
     with suppress(NoLayout, BrokenLayout):
         redrafted = redraft_merge.redrafted_parts(words, drafting.draft(letter, person))
@@ -193,7 +197,7 @@ def _proven_changes(letter: Letter, words: Words, person: Mapping[str, str]) -> 
 
 
 def pin_period_start(words: Words, day: date) -> None:
-    """Make the letter's periods count from `day`, whatever date the letter gets.
+    """Store in a letter's content that its deadlines count from `day`, whatever date the letter gets.
 
     A start that is already set is kept.
     """
@@ -201,7 +205,10 @@ def pin_period_start(words: Words, day: date) -> None:
 
 
 def contradiction_blockers(letter: Letter, words: Words) -> Iterator[Blocker]:
-    """Yield a Blocker for the lead and for each section whose edited text contradicts the request's data."""
+    """Yield a Blocker for each edited passage of a letter that contradicts the disclosure request's stored data.
+
+    The opening paragraph (前文) and the sections are checked.
+    """
     sections = {one["key"]: one for one in words["sections"]}
     if (verdict := words.get("verdict")) and _VERDICT.findall(words["lead"]) != verdict:
         yield Blocker.in_field("lead", "前文", _DEPARTS.format("、".join(verdict)))
@@ -239,7 +246,10 @@ def _is_confirmed(words: Words, key: str, text: str) -> bool:
 
 
 def rewording_warnings(words: Words) -> Iterator[str]:
-    """Yield a warning for each section that words a document, withheld part or reason differently from the request."""
+    """Yield a warning for each section of a letter that was reworded from the disclosure request's stored data.
+
+    Such a section names a document, a withheld part or a reason.
+    """
     sections = {one["key"]: one for one in words["sections"]}
     for name, key in words.get("fixed", {}).items():
         if name in _FIXED:

@@ -12,7 +12,10 @@ _FIXED_POSTAGE = re.compile(r"送付に要する費用[^、。\n]*?(\d[\d,，]*)
 
 
 def with_names(path: Path, text: str) -> str:
-    """Return a layout's text with each unambiguous blank of the disclosure section replaced by a named placeholder."""
+    """Return a disclosure notice's template text with its anonymous blanks replaced by placeholders like {first_day}.
+
+    Only blanks whose meaning is unambiguous are replaced, in the part on how to receive the disclosure (開示の実施).
+    """
     if not _offers_execution(path, text):
         return text
     names = []
@@ -27,8 +30,9 @@ def with_names(path: Path, text: str) -> str:
 
 
 def unnamed_blank_error(path: Path, text: str) -> str:
-    """Return an error message if a layout's text would print a date, time or amount without storing it;
-    otherwise "".
+    """Return an error message if a disclosure notice's template text has a date, time or amount with no placeholder.
+
+    Such a value would be printed without being stored. Otherwise return "".
     """
     if not _offers_execution(path, text):
         return ""

@@ -14,9 +14,10 @@ from nerima_core.dispatches.papers import PaperStatus
 
 
 def orphans_among(letters: QuerySet[Letter]) -> Iterator[Letter]:
-    """Yield the drafts among `letters` whose subject is gone or whose request has lapsed.
+    """Yield the drafts among `letters` that no longer apply, because their disclosure request or their basis is gone.
 
-    One query if there is no draft.
+    The request was withdrawn or has lapsed, or what the letter would notify, such as a decision, was cancelled or
+    superseded. Takes one query if there is no draft.
     """
     drafts: dict[DisclosureRequest, list[Letter]] = {}
     for letter in letters.filter(status=PaperStatus.DRAFT, case__key__erased_at=None).select_related("case__key"):

@@ -27,19 +27,24 @@ _HEAD = ("title", "seal", "to_postcode", "to_address", "to_name", "issuer", "lea
 
 
 def with_digests(words: Words) -> Words:
-    """Return a new draft's `words` plus a digest of each generated part, so that later edits can be detected."""
+    """Return a new draft letter's content (`words`) plus a hash of each generated text, to detect later edits."""
     texts = {name: part[key] for name, (part, key) in _parts(words).items()}
     items = {_ITEMS: [_digest(line) for line in texts[_EXECUTION].split("\n")]} if _EXECUTION in texts else {}
     return words | {_DRAFTED: {name: _digest(text) for name, text in texts.items()} | items}
 
 
 def has_own_title(words: Words) -> bool:
-    """Return whether the letter's title is written by the user: the layout gave none, or it was edited."""
+    """Return whether a user must write, or has edited, the title in a letter's content (`words`).
+
+    The user must write it if the generated title is empty.
+    """
     return not alphanumerics(words["title"]) or _was_edited(words, "title", words["title"])
 
 
 def carry_over(old: Words, new: Words, paper_day: date) -> None:
-    """Copy the user's edits and entered values from the `old` draft's content into the `new` one, in place."""
+    """Copy the user's edits and entered values from a letter's `old` content into its regenerated `new`
+    one, in place.
+    """
     before, drafted = {name: part[key] for name, (part, key) in _parts(old).items()}, old.get(_DRAFTED, {})
     before |= old.get(SET_ASIDE, {})
     if lost := {name: before[name] for name in (_EXECUTION, _PURPOSE) if name in before and name not in _parts(new)}:
@@ -67,9 +72,10 @@ def carry_over(old: Words, new: Words, paper_day: date) -> None:
 
 
 def replace_lines(words: Words, before: Words, after: Words) -> None:
-    """Update the lines of `words` that match the generated text `before` to their version in `after`.
+    """Update, in place, the lines of a letter's content `words` that the user has not edited.
 
-    Lines that the user edited are left unchanged.
+    `before` and `after` are the content as generated earlier and now. A line that equals one in `before` becomes its
+    counterpart in `after`.
     """
     was, now = _parts(before), _parts(after)
     for name, (part, key) in _parts(words).items():
@@ -81,18 +87,19 @@ def replace_lines(words: Words, before: Words, after: Words) -> None:
 
 
 def redrafted_parts(old: Words, new: Words) -> set[str]:
-    """Return the names of the parts whose generated text in `new` differs from the digest stored in `old`.
+    """Return the field names of a letter's texts that are generated differently in the `new` draft than in the `old`.
 
-    Parts without a stored digest are ignored.
+    They are compared by the hashes stored in `old`. A text without a stored hash is ignored.
     """
     drafted = old.get(_DRAFTED, {})
     return {name for name, (part, key) in _parts(new).items() if drafted.get(name) not in (None, _digest(part[key]))}
 
 
 def _with_new_facts(typed: str, fresh: str, old: Words, new: Words) -> tuple[str, str]:
-    """Return the edited text `typed` with the new facts, and the regenerated text `fresh` with the old facts.
+    """Swap the facts, such as dates, that changed between a letter's `old` and `new` draft in two of its texts.
 
-    The digest of the second shows whether only facts have changed.
+    Return the user's edited text `typed` with the new values, and the regenerated text `fresh` with the old ones. The
+    hash of the second shows whether only those values have changed.
     """
     for one in changes(old.get(FACTS), [Fact(name, *pair) for name, pair in new.get(FACTS, {}).items()]):
         if one.before and one.after and typed.count(one.before) == fresh.count(one.after) > 0:
@@ -101,7 +108,10 @@ def _with_new_facts(typed: str, fresh: str, old: Words, new: Words) -> tuple[str
 
 
 def _parts(words: Words) -> dict[str, tuple[dict[str, Any], str]]:
-    """Return a dict from each text's form field name to the (dict, key) where `words` stores it."""
+    """Return where each editable text is stored in a letter's content `words`, as {form field name: (dict, key)}.
+
+    The texts are the letter's head, such as its title and address, and the body of each section.
+    """
     head = {name: (words, name) for name in _HEAD}
     return head | {f"text_{section['key']}": (section, "text") for section in words["sections"]}
 
@@ -116,9 +126,10 @@ def _digest(text: str) -> str:
 
 
 def _with_items(text: str, typed: str, drafted: list[str]) -> str:
-    """Return `text` with its unchanged items replaced by the user's lines in `typed` that have the same caption.
+    """Return a letter's regenerated `text`, keeping the user's line from `typed` for each item that did not change.
 
-    An item is a line such as 「・場所　…」. It is unchanged if its digest is in `drafted`.
+    An item is a line such as 「・場所　…」, matched by its caption. It did not change if its hash is in `drafted`, the
+    hashes of the previously generated lines.
     """
     items = {line.partition("　")[0]: line for line in typed.split("\n")}
     lines = text.split("\n")
@@ -126,7 +137,7 @@ def _with_items(text: str, typed: str, drafted: list[str]) -> str:
 
 
 def _with_blanks(text: str, typed: str) -> str:
-    """Return `text` with each line that has blanks replaced by its filled-in version from `typed`, if there is one."""
+    """Return a letter's regenerated `text`, taking each line with blanks from the user's `typed` if filled in there."""
     if text == TO_FILL:
         return typed or text
     lines, unused = text.split("\n"), clean(typed).split("\n")

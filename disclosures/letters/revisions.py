@@ -18,7 +18,7 @@ _TWO_DAYS = re.compile(r"((?:令和|平成)[元\d]+年\d+月\d+日)付けの(?=�
 
 
 def as_notified(text: str) -> str:
-    """Remove a cited decision's own date from `text` where its notice has a different date.
+    """Remove the decision date from citations in `text` that also give a different date for the decision's notice.
 
     The addressee knows only the notice's date.
     """

@@ -49,7 +49,10 @@ def shared_writers(letter: Letter) -> Sequence[Organ]:
 
 
 def registered_day(letter: Letter) -> date | None:
-    """Return the date on which the request records this letter's content as notified, or None if not yet."""
+    """Return the notification date that the disclosure request has stored for this letter's content.
+
+    Return None if that content has not been notified yet.
+    """
     if letter.recipient and letter.case.recipient_notices.filter(untold(), pk=letter.recipient.pk).exists():
         return None  # also if more data was corrected after the recipient's last notice
     is_of_earlier_decision = letter.third_party and letter.outcome and not is_told(letter.third_party, letter.outcome)
@@ -172,10 +175,10 @@ def _last_written_day(words: Words, key: str, paper_day: date) -> date:
 
 
 def _counted_day(letter: Letter, day: date | None) -> date | None:
-    """Return the date from which a letter sent on `day` counts: normally `day` itself.
+    """Return the sending date that counts for the deadlines of a disclosure request: normally `day` itself.
 
-    An extension notice that replaces another counts from the first posting, so resending it after a return does not
-    make it late.
+    A deadline extension notice that replaces another counts from the first posting, so resending it after it came back
+    undelivered does not make it late.
     """
     replaced = replaced_by(letter) if day and letter.kind in TERMS else None
     while day and replaced:

@@ -17,7 +17,10 @@ _AMOUNT = re.compile(r"(?<![\d,])(\d[\d,]{0,12})\s*円")
 
 
 def figures_in(words: values.Words, paper_day: date) -> set[str]:
-    """Return the yen amounts and dates written in the sections that print stored values, in a normalized form."""
+    """Return the yen amounts and dates in a letter's text, normalized.
+
+    Only the sections that print amounts or dates from the letter's data fields are searched.
+    """
     keys = {NAMED[name].section for name in words.get(values.VALUES, {})}
     keys |= {line.part for line in values.lines_of(words)}
     text = "\n".join(section["text"] for section in words["sections"] if section["key"] in keys)
@@ -34,7 +37,10 @@ def note_added(words: values.Words, before: set[str], paper_day: date) -> None:
 
 
 def unstored_figures(words: values.Words, paper_day: date) -> list[str]:
-    """Return the amounts and dates that a user added, that are still in the text, and that are not stored values."""
+    """Return the amounts and dates that a user typed into a letter's text but that none of its data fields holds.
+
+    Those that have since been removed from the text are left out.
+    """
     if ADDED not in words:
         return []
     return sorted(figures_in(words, paper_day).intersection(words[ADDED]) - _stored(words))

@@ -92,9 +92,9 @@ def validation_errors(letter: Letter, words: Words) -> list[Blocker]:
 
 
 def _blanks_in_case(letter: Letter, words: Words) -> Iterator[Blocker]:
-    """Yield a Blocker for each stock phrase (文例) with an unfilled blank, while the decision is still a draft.
+    """Yield a Blocker for each reason in a draft decision's letter whose stock phrase (文例) has an unfilled blank.
 
-    The blank must be filled in the request, because the redaction pages use the same reason.
+    The blank must be filled in on the disclosure request's page, because the redaction pages use the same reason.
     """
     sections = {one["key"]: one for one in words["sections"]}
     for name, key in words.get("fixed", {}).items() if letter.outcome and letter.outcome.is_draft else ():
@@ -105,9 +105,10 @@ def _blanks_in_case(letter: Letter, words: Words) -> Iterator[Blocker]:
 
 
 def _unchecked_titles(letter: Letter, words: Words) -> Iterator[Blocker]:
-    """Yield a Blocker if a partial-disclosure notice after a ruling would reveal titles that nobody has checked.
+    """Yield a Blocker if a partial-disclosure notice after an appeal ruling would reveal unchecked document titles.
 
-    Titles that no letter has revealed yet are confirmed when the new decision is entered.
+    A title may itself contain withheld information. Staff confirm those that no letter has revealed yet when they enter
+    the new decision.
     """
     appeal = letter.appeal
     if appeal is None or appeal.new_kind or code_of(letter) != decision_code(OutcomeKind.PARTIAL):

@@ -49,7 +49,7 @@ class LetterLine:
 
     @property
     def clauses(self) -> dict[str, tuple[str, str]]:
-        """A dict from each blank's name to the text before and after the blank, up to the nearest comma."""
+        """A dict from the name of each value in this line of a letter to the text (before, after) it, up to a comma."""
         around = zip(self.names, self.fixed, self.fixed[1:], strict=False)
         return {name: (before.rpartition("、")[2], after.partition("、")[0]) for name, before, after in around}
 
@@ -64,7 +64,7 @@ def day_in(words: Mapping[str, Any], name: str) -> date | None:
 
 
 def formatted_value_in(words: Mapping[str, Any], name: str) -> str:
-    """Return the stored value `name` formatted for display, or "" while it is unknown."""
+    """Return the date, time or amount `name` from a letter's content `words` as display text, or "" if unknown."""
     value = words.get(VALUES, {}).get(name)
     return blanks.format_value(NAMED[name].kind, value) if value else ""
 
@@ -74,7 +74,7 @@ def lines_of(words: Mapping[str, Any]) -> list[LetterLine]:
 
 
 def names_in(words: Mapping[str, Any], text: str) -> list[str]:
-    """Return the names of the stored values that the letter's line `text` prints."""
+    """Return the names of the letter's stored dates, times and amounts that appear in its line `text`."""
     return next((line.names for line in lines_of(words) if line.text == text), [])
 
 
@@ -96,17 +96,19 @@ def blank_names(words: Mapping[str, Any], text: str) -> list[str] | None:
 
 
 def marks_for(facts: Mapping[str, str]) -> dict[str, str]:
-    """Return a dict from value name to the marker that stands in for the value while a layout is rendered.
+    """Return a dict from the name of each date, time or amount in a letter to its placeholder during rendering.
 
-    An empty fact that the writer does not enter gets no marker, so its line is still omitted.
+    A value that is empty in `facts`, and is not one that the drafter enters, gets no placeholder, so its line is still
+    omitted.
     """
     return {name: f"{MARK}{name}{MARK}" for name in NAMED if name in OFFER or facts[name]}
 
 
 def store_marked(words: Words, facts: Mapping[str, str], owed: Iterable[str], paper_day: date) -> None:
-    """Replace the markers in a new draft's text with their values from `facts`, and store the values in `words`.
+    """Replace the placeholders in a new letter's text with their dates, times and amounts from `facts`.
 
-    The names in `owed` get an entry even if the text has no marker for them.
+    The values are also stored by name in `words`, the letter's content. The names in `owed` get an entry even if the
+    text has no placeholder for them.
     """
     values: dict[str, str | None] = dict.fromkeys(owed)
     lines = []
@@ -147,11 +149,11 @@ def enter(words: Words, name: str, value: str) -> None:
 
 
 def sync_with_text(words: Words, paper_day: date) -> set[str]:
-    """Update the stored values from a letter's edited text, and return the names of known values whose line was
-    reworded.
+    """Update a letter's stored dates, times and amounts from its edited text.
 
-    Text written exactly in place of a blank becomes that blank's value. In a reworded line, a value is kept only if the
-    text still contains it. Every other value becomes unknown.
+    Return the names of the previously known values whose line was reworded. Text written exactly in a value's place
+    becomes that value. In a reworded line, a value is kept only if the text still contains it. Every other value
+    becomes unknown.
     """
     if not is_stored_in(words):
         return set()
@@ -182,8 +184,9 @@ def sync_with_text(words: Words, paper_day: date) -> set[str]:
 
 
 def carry_over(old: Words, new: Words, paper_day: date) -> None:
-    """Copy the entered values from the `old` draft to the `new` one, which must already have the edited
-    texts of `old`.
+    """Copy the entered dates, times and amounts from a letter's `old` content to its redrafted `new` content.
+
+    `new` must already have the edited texts of `old`.
     """
     texts = {part: text.splitlines() for part, text in _texts(new).items()}
     fresh = lines_of(new)
@@ -201,7 +204,7 @@ def carry_over(old: Words, new: Words, paper_day: date) -> None:
 
 
 def open_names(words: Mapping[str, Any]) -> list[str]:
-    """Return the names whose blank is not filled yet."""
+    """Return the names of the dates, times and amounts that are still blank in a letter's text."""
     pairs = (pair for line in lines_of(words) for pair in zip(line.names, line.printed, strict=True))
     return [name for name, printed in pairs if TO_FILL in printed]
 
@@ -217,7 +220,10 @@ def _marked_line(part: str, text: str, facts: Mapping[str, str]) -> LetterLine:
 
 
 def _retyped_lines(lines: list[LetterLine], texts: Mapping[str, list[str]], paper_day: date) -> Iterator[LetterLine]:
-    """Yield a LetterLine for each line of `texts` that matches one of `lines` apart from what is in its blanks."""
+    """Yield a LetterLine for each edited line of a letter that is one of `lines` with other values filled in.
+
+    `texts` has the edited lines by section. A line's ending may differ too.
+    """
     for part, text_lines in texts.items():
         for text in text_lines:
             readings = [_retyped(line, text, paper_day) for line in lines if line.part == part]
@@ -227,9 +233,10 @@ def _retyped_lines(lines: list[LetterLine], texts: Mapping[str, list[str]], pape
 
 
 def _retyped(line: LetterLine, text: str, paper_day: date) -> LetterLine:
-    """Parse `text` as an edited version of `line`, whose ending may differ.
+    """Parse `text` as an edited version of a letter's `line`, to locate the dates, times and amounts in it.
 
-    The result keeps the blanks that have a valid value or are unfilled. It has no blanks if `text` does not match.
+    The line's ending may differ. The result has a place for each value that is valid or still blank, and none if `text`
+    does not match.
     """
     *leading, ending = line.fixed
     start = "".join(f"{re.escape(words)}(.+?)" for words in leading)
@@ -252,9 +259,10 @@ def _retyped(line: LetterLine, text: str, paper_day: date) -> LetterLine:
 def _rewritten(
     line: LetterLine, now: list[LetterLine], before: Mapping[str, str | None], after: Mapping[str, str | None]
 ) -> list[str]:
-    """Return the names of the known values in `line` whose value or surrounding clause an edit has changed.
+    """Return the names of the dates, times and amounts in a letter's `line` that an edit changed or reworded.
 
-    A line that contains only its value acts as that value's input field, so it counts only if the value became unknown.
+    Only values that were known `before` count. A line that contains only its value acts as that value's input field, so
+    it counts only if the value became unknown.
     """
     known = [name for name in line.names if before[name]]
     if not alphanumerics("".join(line.fixed)):
@@ -264,9 +272,9 @@ def _rewritten(
 
 
 def _bind_written_value(words: Words, lines: list[LetterLine], name: str, value: str) -> bool:
-    """Turn the place where the text spells out `value` into a blank in `lines`, and return whether that succeeded.
+    """Find `value` written out in a letter's text, and record that place in `lines` as printing the value `name`.
 
-    It succeeds only if the value's section has exactly one such place.
+    Return whether that succeeded, which it does only if the value's section has exactly one such place.
     """
     kind = NAMED[name].kind
     spelled = blanks.format_value(kind, value)

@@ -80,24 +80,24 @@ class Finding(NamedTuple):
 
     @property
     def label(self) -> str:
-        """The message that describes this kind of finding to the user."""
+        """The message that tells the user what kind of problem was found in the redacted copy."""
         return (LEAKS | _UNREAD | UNDRAWN | _LOSSES)[self.kind]
 
     @property
     def can_be_covered(self) -> bool:
-        """Whether the finding is unresolved and can be resolved by drawing a redaction box over it."""
+        """Whether this problem in a redacted copy is unresolved and can be fixed by drawing a black box over it."""
         return self.kind in ("word", "reading", "mention", "near", "signature", INK) and not self.reason
 
     @property
     def fits_added_page(self) -> bool:
-        """Whether the finding is text that the copy could not render, and that an added page (別紙) could show."""
+        """Whether this is text that the redacted copy could not render, and that an attached page (別紙) could show."""
         return self.kind in UNDRAWN and bool(self.content.text.strip("〓"))
 
 
 class Confirmation(NamedTuple):
-    """A user's acceptance of a finding in a redacted copy, with the reason.
+    """A user's decision, with its reason, that a possible leak or loss found in a redacted copy is acceptable.
 
-    `original` is the id of the added page (別紙) that discloses the content, if any. The confirmation lapses without
+    `original` is the id of the attached page (別紙) that discloses the content, if any. The decision lapses without
     that page.
     """
 
@@ -109,9 +109,9 @@ class Confirmation(NamedTuple):
     original: int | None = None
 
     def settles(self, finding: Finding) -> bool:
-        """Return whether this confirmation covers `finding`.
+        """Return whether this acceptance by a user applies to `finding`, a possible leak or loss in a redacted copy.
 
-        For a leaked word, it covers only the confirmed characters.
+        For a leaked word, it applies only to the accepted characters.
         """
         is_same = (
             finding.kind in LEAKS
@@ -122,7 +122,10 @@ class Confirmation(NamedTuple):
 
 
 def confirmations_of(copy: Copy) -> list[Confirmation]:
-    """Return the confirmations stored on a copy, including those carried over from earlier versions."""
+    """Return the users' decisions to accept possible leaks or losses in a redacted copy.
+
+    They include those carried over from the copy's earlier versions.
+    """
     rows = json.loads(copy.opened("confirmations") or "[]")
     return [Confirmation(page, kind, [Box(*box) for box in boxes], *rest) for page, kind, boxes, *rest in rows]
 
@@ -144,7 +147,7 @@ def compared_pages(copy: Copy) -> dict[int, PageComparison]:
 
 
 def findings_of(copy: Copy, words: Collection[tuple[str, str]] | None = None) -> list[Finding]:
-    """Return a copy's findings in page order, including confirmed ones.
+    """Return the possible leaks and losses of content in a redacted copy, in page order, including accepted ones.
 
     If `words` (pairs of word and kana reading) is given, search only for these, and omit lost content and badly placed
     boxes.
@@ -184,9 +187,10 @@ def findings_of(copy: Copy, words: Collection[tuple[str, str]] | None = None) ->
 
 
 def _pixel_findings(compared: Mapping[int, PageComparison]) -> Iterator[Finding]:
-    """Yield a Finding for each problem that the pixel comparison recorded.
+    """Yield a Finding for each problem recorded when a redacted copy's pixels were compared with the original's.
 
-    An unrendered annotation or field under a black box counts as withheld on that box's ground, and so gets a reason.
+    An unrendered PDF annotation or field under a black box counts as withheld on that box's legal ground, and so is
+    marked as accepted.
     """
     for number, (pk, page) in enumerate(compared.items(), 1):
         for kind, box, text in page.faults:
@@ -254,7 +258,7 @@ def _is_beside(ink: Box, box: Box) -> bool:
 
 
 def touched_characters(text: PageText, boxes: Sequence[Box]) -> list[tuple[Box, Box]]:
-    """Return the characters and unread ink that `boxes` touch but do not cover, which need a pixel check.
+    """Return the characters and unrecognized ink that redaction `boxes` touch but do not cover, for a pixel check.
 
     Each item is a pair: its box, and the inner part of that box that no neighbour reaches.
     """

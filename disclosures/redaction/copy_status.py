@@ -110,14 +110,19 @@ class RedactionState:
 
     @cached_property
     def orphans(self) -> dict[int, Counter[PageSummary]]:
-        """The accepted marks per page, by part key, for withheld parts that have since been changed or removed."""
+        """The redaction marks that belong to items of withheld information that have since been changed or removed.
+
+        It is a dict from each item's key to the number of its accepted marks on each page.
+        """
         keys = {part.key for part in self.basis.parts}
         return {key: leaves for key, leaves in self.marked.items() if key not in keys}
 
     @cached_property
     def unfinished(self) -> list[Blocker]:
-        """Blockers for the clerk's remaining work: unchecked pages, undecided suggestions, and marks of
-        changed parts.
+        """The clerk's unfinished work in the redaction editor, as messages with links.
+
+        That is unchecked pages, undecided suggested redactions, and marks for withheld information that has since
+        changed.
         """
         left = {
             "未確認の{}ページ": Counter(leaf for leaf in self.included.values() if not leaf.is_checked),
@@ -141,8 +146,9 @@ class RedactionState:
 
     @cached_property
     def named_pages(self) -> list[list[int]]:
-        """The pages with accepted marks, for citing in a letter, as [document id, part key, page id,
-        page number] rows.
+        """The pages on which each item of withheld information is blacked out, for citing in a letter.
+
+        Each row is [document id, the item's key, page id, page number].
         """
         rows = (
             [self.document.pk, key, leaf.pk, leaf.number or 0] for key, some in self.marked.items() for leaf in some
@@ -202,14 +208,15 @@ class RedactionState:
 
     @cached_property
     def findings(self) -> list[Finding]:
-        """The findings from comparing the up-to-date copy with its original, using the whole request's
-        current marks.
+        """The places flagged by comparing the redacted copy with its original, using the whole request's current marks.
+
+        Empty if there is no up-to-date copy, or if it was sent back.
         """
         return findings_of(self.pending) if self.pending else []
 
     @property
     def open_findings(self) -> str:
-        """An error message if the copy has unresolved findings, otherwise ""."""
+        """An error message if comparing the redacted copy with its original flagged unresolved places, otherwise ""."""
         left = [one for one in self.findings if not one.reason]
         about = f"原本との照合で、{left[0].number}ページなど{len(left)}か所に指摘があります。" if left else ""
         return about and f"{about}「写しの確認」の画面で、墨塗りを修正するか、理由を入力して確認済にしてください。"
@@ -254,9 +261,10 @@ class RedactionState:
         return (self.latest is not None and self.latest.maker_id == actor.pk) or editors == {actor.pk}
 
     def may_approve(self, actor: Actor) -> bool:
-        """Return whether the copy awaits approval and `actor` may give it under the second-person rule.
+        """Return whether the redacted copy awaits approval, and `actor` is not barred for having made it.
 
-        The permission table is not checked here.
+        That bar is lifted if the municipality has only one officer or waives the second person's check. The permission
+        table is not checked here.
         """
         if self.copy is None or self.copy.state != CopyState.WAITING:
             return False

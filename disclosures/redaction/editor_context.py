@@ -210,7 +210,10 @@ class EditorScreen:
 
     @property
     def orphans(self) -> list[tuple[int, str, int, str]]:
-        """(key, previous wording, mark count, page list) for each changed or removed part that still has marks."""
+        """The items of withheld information that were changed or removed but still have redaction marks.
+
+        Each is (key, previous wording, mark count, page list).
+        """
         wordings = former_wordings(self.draft.document) if self.draft.orphans else {}
         return [
             (key, wordings.get(key, ""), leaves.total(), page_list(leaf.number or 0 for leaf in leaves))
@@ -248,7 +251,7 @@ class EditorScreen:
 
 
 class PageToCheck(NamedTuple):
-    """A page of the copy on the checker's screen, with whether it has findings."""
+    """A page of a redacted copy under review, and whether comparing it with the original flagged anything on it."""
 
     leaf: PageSummary
     has_findings: bool
@@ -315,9 +318,10 @@ def rejected_marks_of(draft: RedactionState) -> list[tuple[PageSummary, Content,
 
 
 class ShownFinding(NamedTuple):
-    """A finding as the copy check page displays it.
+    """A place that was flagged by comparing a redacted copy with its original, as the review page displays it.
 
-    On the first of several unresolved findings of the same word, or of unread ink, `same` lists all their codes.
+    If several unresolved places have the same word, or an unreadable mark such as a seal, the first lists all their
+    codes in `same`.
     """
 
     finding: Finding
@@ -327,9 +331,9 @@ class ShownFinding(NamedTuple):
 
 
 def findings_shown(draft: RedactionState, copy: Copy) -> list[ShownFinding]:
-    """Return the copy's findings for display, the unresolved ones first.
+    """Return the places flagged by comparing a redacted copy with its original, for display, unresolved ones first.
 
-    Findings of unread ink are grouped for resolving together only if they have a close-up.
+    Unreadable marks, such as seals, are grouped for resolving together only if they have a close-up image.
     """
     findings = sorted(draft.findings, key=lambda one: bool(one.reason))
     details = details_of(draft, [(one.page, one.content) for one in findings], copy)

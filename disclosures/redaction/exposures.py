@@ -12,14 +12,20 @@ from nerima_core.files.redaction_engine.characters import folded
 
 
 class Exposure(NamedTuple):
-    """A withheld word in a document that was already sent. `word` is "" for a box over unread ink."""
+    """A withheld word that an already sent document (`paper`) revealed.
+
+    `word` is "" for a blacked-out area whose text is not known.
+    """
 
     paper: str
     word: str
 
 
 class Exposures(NamedTuple):
-    """A request's stored exposures of withheld words. Resolved ones are kept so that they are not reported again."""
+    """The withheld words that a disclosure request's letters or copies had already revealed.
+
+    Resolved cases (`settled`) are kept so that they are not reported again.
+    """
 
     pending: list[Exposure]
     settled: list[Exposure]
@@ -33,7 +39,9 @@ class Exposures(NamedTuple):
         return json.dumps(self, ensure_ascii=False) if self.pending or self.settled else ""
 
     def describe_pending(self) -> list[str]:
-        """Return one line for each sent document with unresolved exposures, listing the exposed words."""
+        """Return one line for each sent document, listing the withheld words that it revealed and that
+        are unresolved.
+        """
         by_paper: dict[str, list[str]] = {}
         for paper, word in self.pending:
             by_paper.setdefault(paper, []).append(word or "墨塗りした箇所")

@@ -102,10 +102,10 @@ class PartForm(StepForm):
         self.fields["ground"].choices = [("", "選択してください"), *self.choices.labels.items()]  # type: ignore[attr-defined]
 
     def arguments(self) -> dict[str, Any]:
-        """Return the withheld part as the service's `held` argument.
+        """Return the information to withhold, with its reason and legal ground, as the service's `held` argument.
 
-        A chosen stock phrase supplies the ground. It also supplies the reason if it has a blank for facts, or if no
-        reason was entered.
+        If the user chose a stock wording for the reason, it supplies the ground. It also supplies the reason if it has
+        a blank for facts, or if no reason was entered.
         """
         given = self.cleaned_data
         phrase = self.choices.phrases.get(given.get("ground", ""))
@@ -119,7 +119,7 @@ class PartForm(StepForm):
 
 
 class EditPartForm(PartForm):
-    """Form for editing an existing withheld part."""
+    """Form for editing the description, legal ground and reason of information that a disclosure withholds."""
 
     seen = _hidden_integer()
 
@@ -128,7 +128,7 @@ class EditPartForm(PartForm):
 
 
 class PageForm(StepForm):
-    """Base form for an editor action on one page. `lock` is the version of the page that the user saw."""
+    """Base form for an action on one page in the redaction editor. `lock` is the page's version that the user saw."""
 
     page = _hidden_integer()
     lock = _hidden_integer()
@@ -189,7 +189,7 @@ class RejectMarksForm(PageForm):
 
 
 class AcceptMarksForm(RejectMarksForm):
-    """Form for accepting suggested marks as redactions of a withheld part."""
+    """Form for accepting suggested redactions. `part` is the item of withheld information that they black out."""
 
     part = _hidden_integer(required=False)
 
@@ -236,12 +236,16 @@ class MarkWordsForm(WordsForm):
 
 
 class PreparedCopyMixin(forms.Form):
-    """Mixin that lets the disclosure form (開示の実施) use a copy prepared in the application instead of an upload."""
+    """Mixin for the form that records a disclosure (開示の実施), offering redacted copies made in the application.
+
+    The user can choose one instead of uploading a file.
+    """
 
     def offer_copies(self, outcome: Outcome, user: Any) -> None:
-        """Add the choice field `prepared` if there are prepared copies to choose from.
+        """Add the choice field `prepared` if the application has redacted copies that can be given to the requester.
 
-        An approved copy is preselected. A flattened PDF is not, because it may belong to another request.
+        An approved copy is preselected. An outside PDF that the user converted to images is not, because it may belong
+        to another request.
         """
         drafts = handover.drafts_of(outcome)
         self.drafts = [draft for draft in drafts if needs_redaction(draft.document) or draft.is_begun]
@@ -261,7 +265,8 @@ class PreparedCopyMixin(forms.Form):
             self.fields["prepared"].initial = approved.copy.digest
 
     def prepared_values(self) -> dict[str, Any]:
-        """Return the chosen prepared copy as the value of `file`, and its sheet count if `sheets` is empty.
+        """Return the redacted copy chosen in `prepared` as `file`, and its sheet count as `sheets` unless one was
+        entered.
 
         Return {} if none is chosen. Raises ValidationError if a file was also uploaded.
         """
@@ -282,9 +287,10 @@ class ApproveCopyForm(ConfirmPagesForm):
 
 
 class ConfirmFindingsForm(StepForm):
-    """Form for accepting a copy's findings with a reason (照合結果の確認).
+    """Form for accepting, with a reason, the warnings from comparing a redacted copy with its original
+    (照合結果の確認).
 
-    Each value of `codes` is a finding's code, or several separated by commas.
+    Each value of `codes` is a warning's code, or several separated by commas.
     """
 
     digest = forms.CharField(widget=forms.HiddenInput, error_messages={"required": _GARBLED})
@@ -303,7 +309,10 @@ class ConfirmFindingsForm(StepForm):
 
 
 class MarkFindingsForm(StepForm):
-    """Form for blacking out the places of findings. `cover` is a button's value: one or more comma-separated codes."""
+    """Form for blacking out the places that were flagged when a redacted copy was compared with its original.
+
+    `cover` is a button's value: the codes of one or more flagged places, separated by commas.
+    """
 
     digest = forms.CharField(widget=forms.HiddenInput, error_messages={"required": _GARBLED})
     cover = forms.CharField(widget=forms.HiddenInput, error_messages={"required": _GARBLED})

@@ -19,7 +19,7 @@ from nerima_core.organization.models import User
 
 
 class OfferedCopy(NamedTuple):
-    """A prepared copy that the disclosure form lists as a choice."""
+    """A redacted copy that staff can choose on the form that records a disclosure, with its page count and label."""
 
     copy: FitCopy
     sheets: int
@@ -33,7 +33,10 @@ def drafts_of(outcome: Outcome) -> list[RedactionState]:
 
 
 def why_unchecked(outcome: Outcome) -> str:
-    """Return an error message if the latest copy of a disclosed document awaits its check or was sent back; else ""."""
+    """Return an error message if the latest redacted copy of a document that the decision discloses is unapproved.
+
+    That is a copy that awaits its check or was sent back. Otherwise return "".
+    """
     case = outcome.case
     latest = {copy.document_id: copy for copy in prefetches.all_rows(case, "copies")}
     unapproved = {key for key, copy in latest.items() if copy.state != CopyState.APPROVED}
@@ -61,9 +64,10 @@ def _unapproved_message(names: Sequence[str]) -> str:
 
 
 def offers(drafts: Sequence[RedactionState], user: User | None) -> Iterator[OfferedCopy]:
-    """Yield the copies to choose from: all approved copies as one choice, then the PDFs that `user` has flattened.
+    """Yield the redacted copies that staff can hand to a requester: the approved ones, then `user`'s own PDFs.
 
-    A flattened PDF is an external file, and is listed only after the user has confirmed its pages.
+    All approved copies form one choice. The user's own are external files that were flattened here, each listed only
+    after the user has confirmed its pages.
     """
     if copies := _deliverable(drafts):
         yield OfferedCopy(
@@ -79,7 +83,10 @@ def offers(drafts: Sequence[RedactionState], user: User | None) -> Iterator[Offe
 
 
 def note_flattened(folder: PrivateFolder, content: bytes, user: User) -> None:
-    """Make a flattened PDF selectable as a copy for the user who confirmed its pages, until its folder expires."""
+    """Let the user who confirmed a flattened PDF's pages choose it as the copy to hand to a requester.
+
+    The choice lasts until the PDF's temporary `folder` expires.
+    """
     folder.write_json("confirmed", [digest_of(content), folder.read_json("pages")])
     keys = dict.fromkeys([str(folder.key), *cache.get(_flattened_cache_key(user), [])])
     cache.set(_flattened_cache_key(user), list(keys)[:20], LIFETIME.total_seconds())
@@ -88,10 +95,11 @@ def note_flattened(folder: PrivateFolder, content: bytes, user: User) -> None:
 def copies_to_hand_over(
     outcome: Outcome, given: FitCopy | None, documents: Sequence[Document]
 ) -> tuple[list[Copy], str]:
-    """Validate the copy to hand over, and return the approved copies of `documents` and the digest to record.
+    """Validate the PDF chosen for handing to a requester; return its approved redacted copies and the hash to record.
 
-    Each copy is compared with its original again, and an unresolved finding blocks its document even on paper. An
-    upload is rejected if it is known to reveal too much: an earlier version, or an original. Raises ValidationError.
+    Only copies of `documents` are returned. `given` is None if no PDF was chosen, which gives ([], ""). An unresolved
+    difference between a copy and its original blocks the document even then. An upload is rejected if it is known to
+    reveal too much: an earlier version, or an original. Raises ValidationError.
     """
     drafts = drafts_of(outcome)
     is_approved = given is not None and given.is_approved
@@ -122,7 +130,7 @@ def _deliverable(drafts: Sequence[RedactionState]) -> list[Copy]:
 
 
 def _digest(copies: Sequence[Copy]) -> str:
-    """Return a single copy's digest or, for several copies, the digest of their digests."""
+    """Return the hash that identifies the redacted copies: a single copy's own, or else the hash of their hashes."""
     return copies[0].digest if len(copies) == 1 else digest_of("\n".join(copy.digest for copy in copies).encode())
 
 

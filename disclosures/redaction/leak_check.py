@@ -52,7 +52,7 @@ class HiddenWords:
         return sorted(names.union(self._in_titles(text)))
 
     def _in_titles(self, text: str) -> list[str]:
-        """Return the blacked-out words in the document titles that `text` contains."""
+        """Return the blacked-out words that occur in any document title which `text` quotes."""
         return sorted({word for title, words in self._by_title.items() if title in folded(text) for word in words})
 
     @cached_property

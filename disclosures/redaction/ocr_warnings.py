@@ -43,9 +43,9 @@ def warning_about(draft: RedactionState, words: Iterable[str], *, quotes: bool =
 
 
 def _withheld_names(case: DisclosureRequest) -> Iterator[str]:
-    """Yield the request's blacked-out words and the names of its third parties and appeal parties.
+    """Yield a disclosure request's blacked-out words and the names of its third parties and appeal parties.
 
-    The parties' names are included because a mark on a scan has only the misread name.
+    The parties' names are included because a redaction on a scan stores only the name as the OCR misread it.
     """
     yield from (word for word, _ in hidden_words(case))
     yield from (party.opened("name") for party in case.third_parties.standing())

@@ -49,7 +49,10 @@ def sheets_of(documents: Sequence[Document]) -> dict[Document, int | None]:
 
 
 def pages_to_cite(letter: Letter) -> list[list[int]]:
-    """Return the page references to store in a letter: `RedactionState.named_pages` of each fully checked document."""
+    """Return the pages with withheld parts that a letter cites, as [document id, part key, page id, page number] rows.
+
+    Only documents whose redaction has been fully checked are included.
+    """
     return [row for draft in _drafts(letter) if not draft.unfinished for row in draft.named_pages]
 
 
@@ -96,8 +99,8 @@ def why_unsendable(letter: Letter) -> str:
 def quoted_words(letter: Letter, words: Mapping[str, Any]) -> Iterator[tuple[Mapping[str, str], list[str]]]:
     """Yield (section, words) for each section of a letter that reveals blacked-out words to its addressee.
 
-    Outside a decision's description of the records, only names and words from titles count, because a date or place
-    there may come from the law or the addressee.
+    Any such word counts where a decision notice describes the requested documents. Elsewhere only names and words from
+    titles count, because a date or place there may come from the law or the addressee.
     """
     if letter.kind in TO_AUTHORITIES or not has_originals(letter.case):
         return

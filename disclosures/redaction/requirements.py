@@ -5,7 +5,7 @@ from disclosures.models import Document, Method
 
 
 def needs_redaction(document: Document) -> bool:
-    """Return whether the document's decision withholds a part of any of its documents.
+    """Return whether the decision that covers this document withholds anything, from it or from another document.
 
     Before there is a decision, the withheld parts entered so far count.
     """

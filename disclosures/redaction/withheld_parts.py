@@ -35,7 +35,7 @@ class WithheldPart(NamedTuple):
 
 
 class RedactionBasis(NamedTuple):
-    """The withheld parts on which a document's redaction is based.
+    """The items of information (不開示部分) that are to be blacked out in a document.
 
     `appeal` is the appeal whose ruling last changed the decision. `obstacle` is a message if no copy can be made.
     """
@@ -46,7 +46,9 @@ class RedactionBasis(NamedTuple):
 
 
 def part_key(document: Document, text: str, ground: Ground | None) -> int:
-    """Return the digest of a withheld part's document, wording and ground, by which marks refer to the part."""
+    """Return the key by which redaction boxes refer to a withheld item: a hash of its document, text and
+    legal ground.
+    """
     return keyed_digest(document.case.key, "part", document.pk, text, ground and ground.pk)
 
 
@@ -68,7 +70,10 @@ def basis_of(document: Document) -> RedactionBasis:
 
 
 def same_parts(document: Document, others: Iterable[Document]) -> dict[int, int]:
-    """Return a dict from the key that each of this document's withheld parts would have in `others` to its key here."""
+    """Return a dict that maps withheld items (不開示部分) of `others` to the identical ones of `document`, by key.
+
+    Items are identical if they have the same description and legal ground.
+    """
     parts = basis_of(document).parts
     return {part_key(other, one.text, one.ground): one.key for other in others for one in parts}
 
@@ -85,7 +90,7 @@ def first_decision_parts(document: Document) -> list[WithheldPart]:
 
 
 def former_wordings(document: Document) -> dict[int, str]:
-    """Return a dict from part key to wording for every withheld part that the document has ever had."""
+    """Return {`part_key`: description} for every item of information ever entered as withheld from the document."""
     case = document.case
     rows = [*case.withholdings.model.history.filter(document=document.pk)]
     rows += case.new_withholdings.filter(document=document)

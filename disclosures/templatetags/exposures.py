@@ -12,9 +12,9 @@ register = template.Library()
 
 @register.inclusion_tag("disclosures/_exposures.html", takes_context=True)
 def exposure_alert(context: template.Context, case: DisclosureRequest, *, has_link: bool = True) -> dict[str, object]:
-    """Render an alert about withheld words that were sent out, for users who may resolve it.
+    """Render a disclosure request's alert that withheld words appear in documents that were already sent.
 
-    `has_link` adds a link to the form that resolves it.
+    Only users who may resolve it see it. `has_link` adds a link to the form that resolves it.
     """
     if case.exposure_found_on is None or case.erased_on or not rules.may(context["user"], SETTLE):
         return {}

@@ -135,7 +135,9 @@ class IncidentCasePage(CasePage[Statement]):
         return replace(step, wait=PendingEvent(f"{step.title}の決裁を待っています", events=events))
 
     def _only_awaits_approval(self, step: Step | None) -> bool:
-        """Return whether the requested document is awaiting approval and the user did not ask to edit or issue it."""
+        """Return whether the document opened by the URL awaits approval and the user did not ask to edit
+        or issue it.
+        """
         paper = self.asked
         if paper is None or self.request.method == "POST" or self.query.keys() & {CHANGE, _ISSUE}:
             return False
@@ -163,9 +165,9 @@ class IncidentCasePage(CasePage[Statement]):
         return f"{super().key_of(button)} {self.case.lock}"
 
     def form_step(self, step: Step, button: Button) -> FormStep | None:
-        """Return the form view to embed in the page for `step`, or None if the step gets no embedded form.
+        """Return the form view to embed in the incident's page for `step`, or None if the step gets no embedded form.
 
-        There is none while a different document is open, or for a user who may not accept incidents.
+        There is none while a different document is open, or for a user without the `accept_incident` permission.
         """
         name, row = Route.of(button.url).name, step.paper
         if self.asked not in (None, row) or not rules.may(self.request.user, "accept_incident"):
@@ -217,9 +219,10 @@ class IncidentCasePage(CasePage[Statement]):
         return context
 
     def _due_now(self, steps: list[Step]) -> Iterator[tuple[str, StepLink]]:
-        """Yield a label and a link for each step or commitment that is overdue, due today or urgent.
+        """Yield a label and a link for each step of the incident that is overdue, due today or urgent.
 
-        The current step is included only if it is overdue.
+        The context's `promises` that are overdue or due today are included. The current step is included only if it is
+        overdue.
         """
         today = self.progress.duties.day
         dated = []

@@ -14,7 +14,7 @@ from registry.records.register.current_names import names_of
 
 
 def period_of_incident(incident: Incident, periods: Sequence[CompanyPeriod]) -> CompanyPeriod | None:
-    """Return the contract's company period that the incident belongs to, or None.
+    """Return the one of an outsourcing's `periods`, each with one contractor, that the incident belongs to; or None.
 
     If no company was chosen, the period is found by the incident's partner and then by its date.
     """
@@ -55,7 +55,9 @@ def has_unlisted_subcontractor(incident: Incident) -> bool:
 
 
 def require_one_company(incident: Incident) -> None:
-    """Raise ValidationError if the incident's partner is one of the contract's companies, but not the chosen one."""
+    """Raise ValidationError if the incident selects one of its outsourcing's contractors but names
+    another as partner.
+    """
     if not incident.contract_version_id or incident.actor == ActorKind.SUBCONTRACTOR:
         return
     periods = periods_of(incident.outsourcing_id)
@@ -65,9 +67,10 @@ def require_one_company(incident: Incident) -> None:
 
 
 def without_other_companies(incidents: Iterable[Incident], subject: object) -> list[Incident]:
-    """Drop the incidents that are linked to `subject` only through another company's period of the same contract.
+    """Return the incidents, except those linked to `subject` only through another contractor of the same outsourcing.
 
-    `subject` is an outsourcing record or a partner. For anything else, all incidents are kept.
+    An outsourcing can have several contractors over time. `subject` is an outsourcing record or a partner. For anything
+    else, all incidents are kept.
     """
     incidents = list(incidents)
     periods = company_periods(incident.outsourcing_id for incident in incidents)

@@ -18,7 +18,10 @@ def register_agenda_items(without_paper: Callable[[], QuerySet]) -> None:
 
 
 def items_without_report() -> QuerySet:
-    """Return a subquery of the outer incident's agenda items with no meeting paper or issued report, nearest first."""
+    """Return a subquery of the council agenda items that still need a report on an incident, nearest meeting first.
+
+    The incident is the outer query's row. The items have no meeting paper, and no report to the council is issued.
+    """
     issued = Statement.objects.issued().filter(incident=OuterRef("incident"), kind=StatementKind.COUNCIL_REPORT)
     return _SOURCES["items"]().filter(~Exists(issued), incident=OuterRef("pk"))
 

@@ -16,8 +16,9 @@ def subject_of(row: Quantity) -> str:
 
 
 def with_count_changes(entries: list[changes.HistoryEntry], incident: Incident) -> list[changes.HistoryEntry]:
-    """Return the history entries with changes to single count rows replaced by the counts before and after each
-    request.
+    """Return the incident's history entries, with edits to its counts of cases and persons shown as before and after.
+
+    That summary, one per HTTP request, replaces the changes to the single count rows.
     """
     trail = list(Quantity.history.filter(incident=incident).order_by("history_id"))
     removals = tuple(subject_of(written.instance) for written in trail)

@@ -48,9 +48,10 @@ def unknown_items() -> QuerySet[StatementSection]:
 
 
 def open_commitments_of(incident: Incident, user: User, *, has_final: bool = True) -> Iterator[Commitment]:
-    """Yield the incident's outstanding commitments: measures, additions to a final report (確報), and publication.
+    """Yield what remains to be done for an incident: preventive measures, gaps in its final report, publication.
 
-    Pass `has_final=False` to save a query if the incident is known to have no final report.
+    A gap is an item that the final report (確報) left as unknown. Pass `has_final=False` to save a query if the
+    incident is known to have no final report.
     """
     own = rules.permitted(Measure.objects.filter(pk=OuterRef("pk")), user, "report_measure")
     for row in incident.measures.promised().select_related("department").annotate(is_own=Exists(own)):

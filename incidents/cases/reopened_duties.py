@@ -90,9 +90,10 @@ def _of_papers(keys: QuerySet) -> Q:
 
 
 def _years_since_occurrence(reach: Reach, written: QuerySet) -> Q:
-    """Return a filter for the fiscal years that the writes may affect: the earliest affected incident's and all later.
+    """Return a filter for the fiscal years whose incident figures the new history rows `written` may affect.
 
-    An incident counts in the year it occurred, and its reports in that year or a later one.
+    That is the year of the earliest incident that `reach` selects, and all later years: an incident counts in the year
+    it occurred, and its reports in that year or a later one.
     """
     states = Incident.history.filter(reach(written))
     days = [occurred_on.start or date.min for occurred_on in states.values_list("occurred_on", flat=True)]

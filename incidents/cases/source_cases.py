@@ -69,9 +69,10 @@ def first_day(incident: Incident, origin: Origin) -> date | None:
 
 
 def earlier_day(incident: Incident) -> EarlierDay | None:
-    """Return the earliest source case date that precedes the date the incident became known, or None.
+    """Return the earliest date of a case that led to the incident, if it precedes the incident's "date known".
 
-    Dates that the office has dismissed are ignored.
+    Such a case is a complaint, for example. Dates that the office has dismissed are ignored. Return None if there is
+    none.
     """
     counted_from = knowing(incident).day
     found = []
@@ -85,9 +86,10 @@ def earlier_day(incident: Incident) -> EarlierDay | None:
 
 
 def _first_undismissed_day(incident: Incident, origin: Origin) -> date | None:
-    """Return the earliest date among the incident's source cases of this kind that was never dismissed, or None.
+    """Return the earliest date of the cases of this kind, such as complaints, that led to the incident, or None.
 
-    The incident stores only the last dismissed date, so the others are read from its history.
+    Dates that the office has ever dismissed as the day on which it knew of the incident are skipped. The incident
+    stores only the last of those, so the others are read from its history.
     """
     dismissed = Incident.history.filter(id=incident.pk, dismissed_knowing_on__isnull=False)
     rows = origin.of(incident).exclude(**{f"{origin.day_field}__in": dismissed.values("dismissed_knowing_on")})

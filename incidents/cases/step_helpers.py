@@ -76,8 +76,9 @@ class StepParts:
         return updates_of(self.incident, self.duties, standing=self._standing)
 
     def _after_account(self, button: Button | None, kind: str = "") -> Button | None:
-        """Return `button`, or a button to confirm the public explanation (対外説明) if that must come first and the
-        user may.
+        """Return `button`, or one to confirm the incident's public explanation (対外説明) if that is not ready yet.
+
+        `button` is kept if it is None, or if the user may not confirm the explanation.
         """
         if button is None or self._standing.is_ready(kind) or "confirm_account" not in self.may:
             return button
@@ -98,7 +99,8 @@ class StepParts:
         return self._links("相違の確認・行わない場合", "waive_update")
 
     def _with_assembly_note(self, step: Step) -> Step:
-        """Add a note to the step that the assembly's own ordinance may require it, if the incident is the assembly's.
+        """Note on the step that the municipal assembly's own ordinance may require it, if the incident is the
+        assembly's.
 
         The national Act does not cover the assembly.
         """
@@ -108,7 +110,7 @@ class StepParts:
         return replace(step, note="。".join(filter(None, [step.note.removesuffix("。"), hint])))
 
     def _undecided(self, title: str, due: date | None = None) -> Step:
-        """Return a placeholder for a step that is not known to be required.
+        """Return a placeholder for an incident's step that is needed only if the incident must be reported.
 
         It is marked as not needed once the reporting duty is ruled out or the incident is closed.
         """
@@ -120,8 +122,9 @@ class StepParts:
         return [row for row in self.statements if row.status == status and row.kind in kinds and row.law == law]
 
     def _sent(self, title: str, day: date, kinds: Collection[str], law: str = "") -> Step:
-        """Return a completed step that links to the last document sent and to each follow-up (続報) to a prompt report
-        (速報).
+        """Return an incident's step marked as done, with links to the documents of these `kinds` that were sent.
+
+        It links to the last document, and separately to each follow-up (続報) to a prompt report (速報).
         """
         sent = [row for row in self._papers(PaperStatus.ISSUED, kinds, law) if row.sent_on]
         links = []

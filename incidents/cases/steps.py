@@ -79,8 +79,8 @@ class IncidentProgress(ReportSteps, NoticeSteps, PublicationSteps):
 
     @property
     def _awaits_the_office(self) -> bool:
-        """Whether a department is viewing its own report of a simple incident, which only the office has
-        yet to handle.
+        """Whether the incident is reported and looks simple, but the user may not accept it, as the
+        privacy office can.
         """
         is_reported = self.incident.status == IncidentStatus.REPORTED
         return is_reported and "accept_incident" not in self.may and looks_plain(self.incident, self.duties)
@@ -169,7 +169,10 @@ class IncidentProgress(ReportSteps, NoticeSteps, PublicationSteps):
 
     @property
     def _cannot_wait(self) -> bool:
-        """Whether a report or publication is due that must not wait for facts that may stay unknown for weeks."""
+        """Whether the incident has a report or publication due that must not wait for the investigation's result.
+
+        That result may stay unknown for weeks.
+        """
         return self.duties.lacks_guideline_report or self._is_due_to_publish
 
     def _severity(self) -> Iterator[Step]:
@@ -194,7 +197,9 @@ class IncidentProgress(ReportSteps, NoticeSteps, PublicationSteps):
             yield explanation_step(self.incident, self._standing, must_review=must_review)
 
     def _updates(self, *audiences: Audience) -> Iterator[Step]:
-        """Yield a step for each of these audiences that has not been informed of a change in the facts."""
+        """Yield a step for each of `audiences`, such as the press, that must be told that the incident's
+        facts changed.
+        """
         if "waive_update" not in self.may:
             return
         for update in self._owed_updates:

@@ -50,8 +50,9 @@ def _without_label(figure: Figure) -> Figure:
 
 
 def _added_places(figures: list[Figure], unit: str) -> list[int]:
-    """Return the indexes of the figures in `unit` that count toward a sum: not gross figures and not
-    breakdown parts.
+    """Return the indexes of an incident's counts in `unit` that may be added together.
+
+    Counts that include repeats (延べ), and those that are part of another count, are left out.
     """
     return [
         place
@@ -66,7 +67,10 @@ def _mark(figures: list[Figure], places: Sequence[int]) -> None:
 
 
 def _mark_subtotal_parts(figures: list[Figure], unit: str) -> None:
-    """Mark as breakdown parts the figures directly before or after a named subtotal that add up to it, in place."""
+    """Flag in place as `is_breakdown` the incident counts that add up to a subtotal directly before or after them.
+
+    A subtotal is recognized by its label, as in 「児童計30名」.
+    """
     for whole in _added_places(figures, unit):
         if is_total(figures[whole]) or not is_named_total(figures[whole]) or figures[whole].is_breakdown:
             continue

@@ -11,12 +11,12 @@ from nerima_core.common.regime import Body
 
 @dataclass(frozen=True)
 class Scope:
-    """The laws under which an incident's duties are judged.
+    """The laws under which an incident's duties to report and to notify are judged.
 
     `outside_68` explains why Article 68 of the Act (法第68条) is not among `laws`.
-    `is_legacy` means that the incident was closed by a release that applied 法第68条 to every body, had no report under
-    the guideline, and let non-disclosure information (不開示情報) excuse every notice. The incident keeps that result
-    until it is reopened.
+    `is_legacy` means that the incident was closed in an earlier software version. That version applied 法第68条 to
+    every body, had no report under the guideline, and let non-disclosure information (不開示情報) excuse every notice.
+    The incident keeps that result until it is reopened.
     """
 
     laws: tuple[Law, ...]
@@ -27,7 +27,8 @@ class Scope:
 def scope_of(incident: Incident, holders: Iterable[Holder], *, is_answered: bool) -> Scope:
     """Return the laws that apply to the incident, given the bodies that hold its data.
 
-    `is_answered` distinguishes an incident that was closed in this system from one that was imported as closed.
+    `is_answered` is True if the questions on its reporting duties have answers, which an incident imported as closed
+    lacks. A closed incident with answers but no stored laws keeps an earlier software version's rules (`is_legacy`).
     """
     is_closed = incident.status == IncidentStatus.CLOSED
     if is_closed and is_answered and not incident.closed_under:

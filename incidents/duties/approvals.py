@@ -13,9 +13,9 @@ from nerima_core.web.tasks.keys import approval_key
 
 
 def awaited_approvals(source: TaskSource, case: Incident, kinds: Collection[str], law: str = "") -> list[str]:
-    """Return the keys of the approval tasks for the incident's drafts of these kinds under `law`.
+    """Return the task keys for approving the incident's draft documents of these `kinds` under `law`.
 
-    Only the office's head has such tasks, so other users get an empty list without a query.
+    Only the privacy office's head has such tasks, so other users get an empty list without a query.
     """
     if source.head_action not in source.actions:
         return []

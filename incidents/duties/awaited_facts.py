@@ -26,9 +26,10 @@ def with_awaited_facts(incidents: QuerySet) -> QuerySet:
 
 
 def awaited_facts_text(incident: Incident) -> str:
-    """Return a text that names the reporting criterion that awaits facts from the department, or "" if there is none.
+    """Return a text naming the criterion for mandatory reporting that awaits facts from the department, or "".
 
-    It is also "" while the office has not read the department's answer. Needs `with_awaited_facts`.
+    It is also "" while the privacy office has not read the department's answer. The incident must come from a queryset
+    annotated by `with_awaited_facts`.
     """
     facts = vars(incident)
     if incident.status != IncidentStatus.OPEN or not facts["first_unknown"] or facts["has_sent_facts"]:
@@ -38,9 +39,10 @@ def awaited_facts_text(incident: Incident) -> str:
 
 
 def facts_due_on(incident: Incident) -> date | None:
-    """Return the date by which the department should supply facts: the last day for the prompt report (速報).
+    """Return the date by which the department should supply an incident's facts: the prompt report's (速報) last day.
 
-    Return None if the start date is unknown, or if another criterion already makes that report required.
+    Return None if the day on which the incident became known is missing, or if another reporting criterion already
+    makes that report required.
     """
     known = knowing(incident)
     first = known.reportable_on or known.day

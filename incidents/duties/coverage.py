@@ -85,7 +85,7 @@ def counts_of(figures: Iterable[Quantity]) -> dict[str, int]:
 
 
 def growth(before: Mapping[str, int], now: Mapping[str, int]) -> dict[str, int]:
-    """Return a dict from unit to the increase in its count, for the units that grew.
+    """Return a dict from unit, such as persons or cases, to the increase in an incident's count, for those that grew.
 
     A new unit beside an existing one only recounts the same people, so it is ignored. If no unit is shared, return the
     new counts that exceed every old one.
@@ -102,8 +102,9 @@ def has_grown(before: Coverage, now: Coverage) -> bool:
 
 
 def report_gap(last: Coverage, now: Coverage, law: Law) -> str:
-    """Describe the increases, items and criteria that the last report under `law` did not cover, or
-    return "" if none.
+    """Describe what the incident's last report under `law` did not cover, or return "" if nothing.
+
+    That is increased counts, added types of personal data, and reporting criteria (号) that have come to apply.
     """
     heads = [BY_CODE[code].article for code in now.heads if code not in last.heads and BY_CODE[code].law == law]
     more = in_words(growth(last.counts, now.counts))
@@ -126,9 +127,10 @@ def report_changes(last: Coverage, now: Coverage, law: Law) -> str:
 
 
 def notice_gap(notice: Coverage, now: Coverage, laws: Collection[Law]) -> str:
-    """Describe the added data items and the laws that a notice to the persons did not mention, or return "" if none.
+    """Describe what the notice to an incident's affected persons did not mention, or return "" if nothing.
 
-    A notice sent before any criterion (号) was judged cites no law, and counts for every law that applies.
+    That is added types of personal data, and any of `laws` that it did not cite. A notice sent before any reporting
+    criterion (号) was judged cites no law, and counts for every law that applies.
     """
     uncited = [f"{law.label}の対象であること" for law in laws if notice.laws and law not in notice.laws]
     return "、".join(filter(None, [_added_words(notice, now), *uncited]))
@@ -139,7 +141,7 @@ def has_new_items(before: Coverage, now: Coverage) -> bool:
 
 
 def has_changed_items(before: Coverage, now: Coverage) -> bool:
-    """Return whether an item was added or removed. A rewording is neither."""
+    """Return whether a type of personal data affected by the incident was added or removed. A rewording is neither."""
     return has_new_items(before, now) or bool(_removed_words(before, now))
 
 

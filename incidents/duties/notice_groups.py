@@ -58,15 +58,18 @@ class NoticeGroups:
 
     @property
     def told_of_less(self) -> int:
-        """The number of persons whose notice lacks a data item added since, including those who need no
-        further notice.
+        """The number of notified persons whose notice omits a data item that was added to the incident later.
+
+        It includes those who need no further notice.
         """
         return max(self.reached - self.told, 0) + self.unaffected if self.total else 0
 
     @property
     def owed_again(self) -> int:
-        """The number of persons in `owed` who were notified before, but need another notice because
-        items were added.
+        """The number of persons who were notified, but need another notice because data items were added to the
+        incident.
+
+        They are included in `owed`.
         """
         return max(min(self.owed, self.reached - self.told), 0)
 
@@ -98,9 +101,9 @@ class NoticeGroups:
         return f"本人{self.total:,}人のうち、{words}。{doubt}"
 
     def why_not(self, reach: str, persons: int | None, own: int = 0) -> str:
-        """Return an error message if an entry's `persons` exceeds the size of the group `reach`, or "" if it fits.
+        """Return an error message if a notice is recorded for more `persons` than its group has; otherwise "".
 
-        `own` is the number of persons that the entry already counts.
+        `reach` is the group, such as those not yet notified. `own` is the number that the edited record already counts.
         """
         rooms: dict[str, int] = {Reach.TOLD: self.reached + self.dropped, Reach.UNDELIVERED: self.reached}
         rooms |= {Reach.RETURNED: self.returned, Reach.ADDED: self.owed_again + self.dropped if self.owed_again else 0}
@@ -116,10 +119,11 @@ class NoticeGroups:
 def groups_of(
     entries: Sequence[Coverage], now: Coverage, laws: Collection[Law], *, is_bounded: bool, unaffected: int = 0
 ) -> NoticeGroups:
-    """Split the affected persons by notification status, by applying `entries` in chronological order.
+    """Count an incident's affected persons by notification status, applying `entries` in chronological order.
 
+    `entries`: the notices, returned letters and exemptions.
     `is_bounded`: the count has an upper limit, so the duty can be met by numbers alone.
-    `unaffected`: how many persons need no new notice, because the added items do not concern them.
+    `unaffected`: how many persons need no new notice, because the data items added later do not concern them.
     """
     total, groups = now.counts.get(PERSONS), NoticeGroups()
     is_numbered = any(one.reach == EXCUSED and one.recipients for one in entries)

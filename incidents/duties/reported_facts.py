@@ -38,9 +38,10 @@ def records_of(keys: tuple[int, ...]) -> list[FactRecord]:
 
 
 class PastFacts:
-    """A lookup of the facts that the incidents' documents, contacts and exemptions covered when they were recorded.
+    """A lookup of an incident's facts as they stood at each document, notification and decision not to notify.
 
-    A row without a `FactRecord` is assumed to cover the current facts, so it creates no further duty.
+    A row without such a snapshot (`FactRecord`) is assumed to cover the current facts, so it creates no further duty to
+    report or notify.
     """
 
     def __init__(self, incidents: Collection[int]) -> None:
@@ -66,7 +67,10 @@ class PastFacts:
         return Coverage(**record.coverage) if record else now
 
     def position(self, row: Statement | Telling) -> int:
-        """Return a sort key for the order in which the row's facts were recorded, or 0 if they were not."""
+        """Return a key that sorts an incident's documents and notifications by when their facts were snapshotted.
+
+        Return 0 if the row has no snapshot (`FactRecord`).
+        """
         record = self._record(row)
         return record.pk if record else 0
 

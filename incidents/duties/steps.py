@@ -30,10 +30,10 @@ def judgement_url(incident: Incident, duties: Duties) -> str:
 
 
 def wait_for_facts(duties: Duties) -> PendingEvent | None:
-    """Return a pending event for the department's investigation if all undecided criteria are "checking" (確認中), else
-    None.
+    """Return the wait for a department's findings that will decide whether an incident must be reported, or None.
 
-    The legal deadline keeps running, so the judgement remains a task.
+    There is a wait only if every undecided reporting criterion is "checking" (確認中) and no answer needs review. The
+    legal deadline keeps running, so the decision remains a task.
     """
     if not duties.unsettled or needs_review(duties):
         return None
@@ -48,5 +48,8 @@ def wait_for_facts(duties: Duties) -> PendingEvent | None:
 
 
 def voluntary_notice_step(notice: PersonsNotice, links: Sequence[StepLink]) -> Step:
-    """Return an optional step for the persons whom a voluntary notice left out. It stays open, but is not a task."""
+    """Return an optional step to notify the remaining persons affected by an incident, where no law requires it.
+
+    It stays open, but is not a task.
+    """
     return Step("本人への通知（任意）", optional=True, note=notice.untold_note, links=links)

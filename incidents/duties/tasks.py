@@ -154,9 +154,10 @@ class ReportsOwed(TaskSource):
         return replace(task, approvals=awaited_approvals(self, case, kinds, law))
 
     def _preliminary(self, case: Incident, duties: Duties, step: dict[str, str]) -> DutyTask:
-        """Return the task for the step that must precede the reports, due by the earliest possible report deadline.
+        """Return the task that must precede an incident's reports, such as judging whether a report is required.
 
-        It also carries the reports' calendar entries while they are not known to be required.
+        It is due by the earliest possible report deadline. It also carries the reports' calendar entries while they are
+        not known to be required.
         """
         since = case.filed_on
         if needs_review(duties) and not duties.unsettled:
@@ -186,7 +187,10 @@ def _changed_on(case: Incident) -> date | None:
 
 
 def _first_step(case: Incident, duties: Duties) -> dict[str, str]:
-    """Return the fields of the task that must precede the incident's reports, or an empty dict if there is none."""
+    """Return the verb, button label and any other fields of the task that must precede an incident's reports, or {}.
+
+    That task is to accept the incident, to enter its discovery date, or to judge whether it must be reported.
+    """
     if case.status == IncidentStatus.REPORTED:
         return acceptance_task_fields(case, duties)
     if duties.lacks_the_day:

@@ -43,10 +43,10 @@ def release_offer(letter: Statement, today: date) -> str:
 
 
 def _is_beyond_drafting(release: Statement, version: AccountVersion) -> bool:
-    """Return whether the press release's state rules out bundling a release with a letter.
+    """Return whether this existing press release prevents drafting one together with a letter, under one approval.
 
-    It does if it was issued for `version` or with no version, was submitted for approval, or is not the latest draft
-    about this incident alone.
+    It does if it was issued for this `version` of the public explanation or with no version, was submitted for
+    approval, or is not the latest draft about this incident alone.
     """
     if release.status == PaperStatus.ISSUED:
         return bool(release.account_version_id in (None, version.pk))
@@ -66,6 +66,8 @@ def bundle_of(paper: Statement) -> list[Statement]:
 
 
 def issued_lead(release: Statement) -> Dispatch | None:
-    """Return the dispatch of the letter bundled with this press release if that letter has been issued, else None."""
+    """Return the issue record (Dispatch) of the letter that shares this press release's approval, or
+    None if unissued.
+    """
     lead: Dispatch | None = dispatch_for_draft(kinds.get(Statement.PAPER_KIND), release).lead
     return lead if lead and lead.is_in_force else None

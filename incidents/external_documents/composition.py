@@ -86,8 +86,9 @@ class Occasion:
 
 
 def is_explanation_section(key: str) -> bool:
-    """Return whether the section with this key prints part of the public explanation, which only a
-    letter may reword.
+    """Return whether the document section `key` prints part of the incident's public explanation (対外説明).
+
+    Only a letter may reword such a section; other kinds of document may not.
     """
     return layout_key(key) in (*_OF_AN_INCIDENT, CASE, "contact") and layout_key(key) not in _ADDITIONS
 
@@ -117,8 +118,9 @@ def announced_on(day: date) -> str:
 
 
 def sections_of(subjects: Sequence[Subject], occasion: Occasion, wording: Wording) -> list[DraftedSection]:
-    """Compose the document's sections from its layout, adding an opening sentence and an empty one for the office's
-    text.
+    """Compose the sections of a document about incidents, such as a press release, from its layout.
+
+    An opening sentence, and an empty section for the privacy office's own text, are added after the header.
     """
     drafts = [list(_sections(subject.account, occasion, wording)) for subject in subjects]
     sections = drafts[0]

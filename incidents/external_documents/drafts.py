@@ -73,9 +73,10 @@ def active_sections(paper: Statement) -> list[StatementSection]:
 
 
 def subjects_of(paper: Statement, incidents: Sequence[Incident] = ()) -> list[Subject]:
-    """Return a `Subject` with the latest confirmed public explanation for each of the document's incidents.
+    """Return, for each incident that the document covers, its latest confirmed public explanation as a `Subject`.
 
-    A correction gets no dates of earlier documents, because its own first sentence names the one that it replaces.
+    A Subject also has the dates of earlier announcements, except in a correction, whose first sentence names the
+    document that it replaces.
     """
     is_correction = paper.pk and any(section.key == REPLACES for section in paper.sections.all())
     subjects = []
@@ -108,8 +109,9 @@ def title_and_issuer(paper: Statement, subjects: Sequence[Subject]) -> dict[str,
 
 
 def _current_departments(paper: Statement, account: PublicExplanation) -> str:
-    """Return the names of the explanation's departments, or of their successors on the document's date,
-    joined by "／".
+    """Return the departments named in the incident's public explanation, joined by "／".
+
+    One that was reorganized by the document's date is replaced by its successors.
     """
     shares = paper.incident.departments.filter(is_removed=False).select_related("department__parent")
     units = {share.name: share.department for share in shares if share.department}
@@ -121,7 +123,9 @@ def _current_departments(paper: Statement, account: PublicExplanation) -> str:
 
 
 def new_sections(paper: Statement, subjects: Sequence[Subject]) -> list[StatementSection]:
-    """Compose the document's sections from `subjects`, and return them unsaved."""
+    """Compose the document's text sections from its incidents' public explanations (`subjects`); return
+    them unsaved.
+    """
     sections = composition.sections_of(subjects, _occasion(paper), wording_of(paper))
     return [section_of(paper, section) for section in sections]
 
@@ -219,9 +223,10 @@ def former_words(draft: Statement) -> list[tuple[str, str]]:
 
 
 def layout_use(draft: Statement) -> LayoutUse | None:
-    """Return a `LayoutUse` that renders the draft with a given layout, to warn about content that an edited one omits.
+    """Return a `LayoutUse` that renders an incident's draft document with any given template (様式).
 
-    Return None if the draft was not made from a public explanation.
+    It serves to warn about content that an edited template omits. Return None if the draft was not made from the
+    incident's public explanation.
     """
     if draft.account_version_id is None:
         return None

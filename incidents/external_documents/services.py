@@ -92,9 +92,10 @@ def _bundle_with_letter(release: Statement, letter: Statement | None, actor: Act
 
 
 def regenerate_draft(draft: Statement, actor: Actor) -> None:
-    """Regenerate a draft from the current public explanations. Raises AccountNotReady, DomainError.
+    """Regenerate the draft of an incident's letter or press release from the current public explanations.
 
-    The draft keeps its addressee and number. The office's own text stays in removed sections, to be shown beside it.
+    The draft keeps its addressee and number. Text that the office wrote is kept in sections marked as removed, to be
+    shown beside the draft. Raises AccountNotReady, DomainError.
     """
     draft = services.locked_draft(draft, actor, "redraft_section")
     dispatch = dispatch_for_draft(kinds.get(Statement.PAPER_KIND), draft)

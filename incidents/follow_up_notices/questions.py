@@ -21,7 +21,7 @@ _RANKS = {"": 0, **{str(recovery.label): rank for recovery, rank in _RECOVERED.i
 
 @dataclass(frozen=True)
 class Question:
-    """The question whether to inform one audience of a changed explanation.
+    """The question whether to tell one audience, such as the press, that an incident's public explanation changed.
 
     If `needs_reason`, declining requires a reason.
     """
@@ -33,9 +33,10 @@ class Question:
 def questions_about(
     incident: Incident, account: PublicExplanation, standing: ExplanationStatus, on: date
 ) -> list[Question]:
-    """Return the questions on follow-up notices that confirming the public explanation `account` raises.
+    """Return a question for each audience that may need to be told of the incident's new public explanation.
 
-    A question that an earlier version already raised is not repeated.
+    `account` is the new text, which is being confirmed. A question that an earlier version already raised is not
+    repeated.
     """
     log = logs_of((incident.pk,))[incident.pk]
     if not (log.messages or standing.page):
@@ -58,10 +59,10 @@ def questions_about(
 def possible_questions(
     incident: Incident, account: PublicExplanation, standing: ExplanationStatus, on: date
 ) -> list[Question]:
-    """Return every follow-up question that an edit could raise: one for each audience that has received an explanation.
+    """Return a question on sending an update for each audience that has received the incident's public explanation.
 
-    It compares a copy with an empty summary, because every audience reads the summary and none has received an empty
-    one.
+    These are all the questions that an edit could raise. They are found by blanking the summary, because every audience
+    reads the summary and none has received an empty one.
     """
     return questions_about(incident, replace(account, summary="", cause="?"), standing, on)
 

@@ -40,10 +40,10 @@ AUDIENCE_OF: dict[str, Audience] = {
 
 @dataclass(frozen=True)
 class Message:
-    """One document, call or visit that informed an audience of an incident.
+    """One document, call or visit that informed an audience, such as the affected persons, of an incident.
 
-    Without a `paper`, it comes from the list of notified parties (報告・通知先). `reach` and `persons` give the group
-    and the number of persons that a notice reached.
+    `paper` is the document, or None for a contact that was only logged in the list of notified parties (報告・通知先).
+    `reach` is the group of persons that a notice went to, such as those not yet notified, and `persons` their number.
     """
 
     audience: str
@@ -78,9 +78,10 @@ class MessageLog:
         return [message for message in self.messages if message.audience == audience]
 
     def last_to(self, audience: str, law: str = "") -> Message | None:
-        """Return the last document sent to `audience` under `law`, or None.
+        """Return the last document about the incident that was sent to `audience` under `law`, or None.
 
-        For the affected persons, return the oldest notice that is still the latest one that some of them received.
+        The affected persons may have received different notices. For them, take each person's latest, and return the
+        oldest of those.
         """
         if audience == Audience.PERSONS:
             return next((message for message, _ in self.last_notices()), None)
@@ -88,13 +89,19 @@ class MessageLog:
         return papers[-1] if papers else None
 
     def last_notices(self) -> list[tuple[Message, int]]:
-        """Return each notice to the persons with the number for whom it is still the latest; 0 means they were not
-        counted.
+        """Return the notices that are the latest received by some affected persons, each with the number of those
+        persons.
+
+        The number is 0 if they were not counted.
         """
         return _last_notices(self.to(Audience.PERSONS))
 
     def letter_before_cancellation(self) -> Message | None:
-        """Return the oldest letter whose readers have not all been informed of the incident's cancellation, or None."""
+        """Return the oldest letter to the affected persons whose readers were not all told of the incident's
+        cancellation.
+
+        Return None if there is none.
+        """
         notices = [
             message
             for message in self.to(Audience.PERSONS)
@@ -103,9 +110,9 @@ class MessageLog:
         return next((notice for notice, _ in _last_notices(notices) if not notice.snapshot.coverage.is_cancelled), None)
 
     def has_reached(self, persons: int) -> bool:
-        """Return whether the notices so far have reached at least `persons` persons.
+        """Return whether the incident's notices so far have reached at least `persons` of the affected persons.
 
-        An uncounted notice reaches them all.
+        A notice with no recorded number of recipients counts as reaching them all.
         """
         return sum(size or persons for _, size in self.last_notices()) >= persons
 
@@ -178,10 +185,10 @@ def _messages(records: Sequence[FactRecord]) -> Iterator[Message]:
 
 
 def _of_paper(paper: Statement, record: FactRecord, tellings: dict[int, Telling]) -> Message:
-    """Build the `Message` for a sent document.
+    """Build the `Message` for a document that was sent about an incident.
 
-    The document's own `Telling` row, if any, overrides its group and number of persons, which may have been corrected
-    there.
+    If the document has a row in the list of notified parties (`Telling`), that overrides the group and number of
+    recipients, which may have been corrected there.
     """
     reach = (paper.coverage or {}).get("reach", "")
     persons = (paper.coverage or {}).get("recipients")

@@ -35,9 +35,10 @@ def record_paper(paper: Statement, *, actor: Actor, action: str = "issue_stateme
 
 
 def record_telling(telling: Telling, *, actor: Actor, action: str) -> None:
-    """Store a `FactRecord` for a call or visit to the persons or the press. Other audiences get none.
+    """Store a snapshot of an incident's facts for a call or visit to the affected persons or the press.
 
-    The contact is assumed to convey the facts as of now, and the public explanation that was confirmed by its date.
+    Contacts with anyone else get none. The contact is assumed to convey the facts as of now, and the public explanation
+    that was confirmed by its date.
     """
     if telling.audience in (Audience.PERSONS, Audience.PRESS):
         record = FactRecord.objects.filter(telling=telling).first()

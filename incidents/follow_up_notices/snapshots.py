@@ -100,7 +100,7 @@ class Change:
 
 
 def snapshot_of(incident: Incident, counts: Sequence[Quantity], heads: Sequence[str] = ()) -> Snapshot:
-    """Return a snapshot of the incident's current facts. `counts` are its affected figures."""
+    """Return a snapshot of the incident's current facts. `counts` say how many people or items were affected."""
     columns = ("summary", "cause", "actor", "actor_note", "recipient", "recovery", "finder", "media")
     is_unknown = {
         "occurred": occurrence.is_unknown(incident.occurred_on),

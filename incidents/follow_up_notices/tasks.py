@@ -24,9 +24,9 @@ _NEW_FACTS = TimelineEvent.history.filter(incident=OuterRef("pk"), is_unread=Tru
 
 
 class PendingUpdates(NamedTuple):
-    """The outstanding follow-up notices that one task covers.
+    """The notices of an incident's changed facts that are still to be sent and that one task covers.
 
-    `words` overrides the task source's default task fields.
+    `words` overrides fields of that Task, such as its `verb`.
     """
 
     incident: Incident
@@ -99,9 +99,7 @@ class UpdatesOwed(TaskSource):
 
 
 def _legal_task_fields(update: Update, duties: Duties) -> dict[str, str]:
-    """Return the task fields for an update to a report or to a legally required notice, or an empty dict
-    for any other.
-    """
+    """Return Task field overrides if the incident's changed facts must be reported or notified by law, else {}."""
     if update.law:
         return report_task_fields("続報", Law(update.law), duties) | {"button": UpdatesOwed.button}
     if update.audience != Audience.PERSONS or not duties.notice.articles:

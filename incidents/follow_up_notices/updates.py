@@ -110,7 +110,7 @@ class Update:
 def possibly_needing_updates(incidents: QuerySet[Incident]) -> QuerySet[Incident]:
     """Filter to the incidents that may need a follow-up notice or a correction of the public page.
 
-    An incident that an earlier release closed or cancelled needs no follow-up document.
+    An incident that was closed or cancelled in an earlier software version needs no follow-up document.
     """
     ended = (IncidentStatus.CLOSED, IncidentStatus.CANCELLED)
     is_left = Q(status__in=ended, owes_updates=True) & ~Q(pk__in=disposed_incidents().values("document"))
@@ -131,9 +131,10 @@ def may_owe_update(incident: Incident, standing: ExplanationStatus) -> bool:
 def updates_of(
     incident: Incident, duties: Duties, log: MessageLog | None = None, standing: ExplanationStatus | None = None
 ) -> list[Update]:
-    """Return the incident's follow-up updates for all audiences, including waived ones.
+    """Return the changes to the incident that each audience, such as the press, has not yet been told of.
 
-    Pass `log` and `standing` if they were already loaded for a list of incidents.
+    Those that the office decided not to send are included. Pass `log` and `standing` if they were already loaded for a
+    list of incidents.
     """
     if incident.status == IncidentStatus.CANCELLED:
         return list(cancellation_updates(incident, log)) if incident.owes_updates else []
@@ -155,8 +156,10 @@ def paper_updates(incident: Incident, duties: Duties) -> list[Update]:
 
 
 def cancellation_updates(incident: Incident, log: MessageLog | None = None) -> Iterator[Update]:
-    """Yield an update for the persons and for the press, if they got a document but were not told of the
-    cancellation.
+    """Yield a needed follow-up for the affected persons and for the press, if not yet told that the incident was
+    cancelled.
+
+    Only an audience that got a document counts.
     """
     log = log or logs_of((incident.pk,))[incident.pk]
     change = ChangedFact("事故の扱い", "事故として対応", f"取消し（{incident.cancel_reason}）")
@@ -169,9 +172,10 @@ def cancellation_updates(incident: Incident, log: MessageLog | None = None) -> I
 
 
 def _report_updates(incident: Incident, duties: Duties, log: MessageLog) -> Iterator[Update]:
-    """Yield an update for each law under which the facts have changed since the last report to the Commission.
+    """Yield a needed follow-up for each law under which an incident's facts changed since its report to the regulator.
 
-    A law whose final report (確報) is still due is skipped, because that report will cover the changes.
+    The regulator is the Personal Information Protection Commission. A law whose final report (確報) is still due is
+    skipped, because that report will cover the changes.
     """
     for law in Law:
         last = log.last_to(Audience.STATE, law)
@@ -187,7 +191,7 @@ def _report_updates(incident: Incident, duties: Duties, log: MessageLog) -> Iter
 
 
 def _review(incident: Incident, duties: Duties, log: MessageLog, standing: ExplanationStatus) -> Iterator[Update]:
-    """Yield an update to review the public explanation if its facts changed after outsiders were informed.
+    """Yield a prompt to review the incident's public explanation if its facts changed after outsiders were informed.
 
     A phone call counts only if the law required the notice. The cause is a required item of that notice (規則第45条),
     so a changed cause counts even if no explanation exists yet.
@@ -212,10 +216,10 @@ def explanation_updates(
     account: PublicExplanation,
     asked: Collection[str],
 ) -> list[Update]:
-    """Return an update for each audience whose last version of the public explanation differs from `account`.
+    """Return a needed follow-up for each audience whose last public explanation of the incident differs from `account`.
 
-    An audience that was informed without a version counts only if it is in `asked`, so that neither the upgrade nor a
-    call entered late creates a task.
+    An audience whose last message is not tied to a version of the explanation counts only if it is in `asked`, so that
+    neither a software upgrade nor a call entered late creates a task.
     """
 
     def news(message: Message | None, key: str) -> list[ChangedFact]:
@@ -245,9 +249,10 @@ def explanation_updates(
 
 
 def _lost_posting(incident: Incident, log: MessageLog, standing: ExplanationStatus) -> Iterator[Update]:
-    """Yield an update if the incident has a substitute for notifying the persons and its posted release was taken down.
+    """Yield an `Update` if the incident's press releases were all taken off the public page but may still be needed.
 
-    Persons who got no notice may have been expected to read that release.
+    This applies if a substitute measure replaced notifying the affected persons, who may have been expected to read the
+    release.
     """
     if (
         log.messages

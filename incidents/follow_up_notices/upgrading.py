@@ -42,7 +42,7 @@ _CALLS = Q(audience__in=(Audience.PERSONS, Audience.PRESS), fact_record=None)
 
 
 class _Source(NamedTuple):
-    """An unsaved `FactRecord`, and the moment whose facts it should store."""
+    """An unsaved `FactRecord` (a snapshot of an incident's facts), and the past time to take the snapshot at."""
 
     moment: datetime
     record: FactRecord
@@ -50,9 +50,10 @@ class _Source(NamedTuple):
 
 @transaction.atomic
 def convert() -> None:
-    """Create the missing fact records for earlier releases' documents, calls and exemptions, and upgrade related rows.
+    """Upgrade incidents from earlier releases by creating their missing snapshots of facts (`FactRecord`).
 
-    Running it again changes nothing.
+    Each issued document, call and decision not to notify needs one. Related rows are upgraded too. Running it again
+    changes nothing.
     """
     _name_the_commission()
     _count_judged_items()
@@ -92,8 +93,9 @@ def _with_exemption_record() -> list[int]:
 
 
 def _own_lines() -> set[int]:
-    """Return the IDs of the `Telling` rows that record a document's sending, and so share the document's
-    fact record.
+    """Return the IDs of the notification rows (`Telling`) that only record the sending of an incident's document.
+
+    They share the document's `FactRecord`, so they need none of their own.
     """
     options = Dispatch.objects.filter(kind=Statement.PAPER_KIND).values_list("options", flat=True)
     return {given["telling"] for given in options if "telling" in given}
@@ -144,7 +146,10 @@ def _heads_at(incident: Incident, moment: datetime) -> list[str]:
 
 
 def _typed_items(paper: Statement | None) -> list[str]:
-    """Return the data items that a document listed, including those typed into it while its incident had none."""
+    """Return the personal data items that an incident's document listed.
+
+    This includes items typed directly into the document while the incident had none.
+    """
     items = list((paper.coverage or {}).get("items", ())) if paper else []
     if paper is None or STAND_IN not in items:
         return items
@@ -159,9 +164,10 @@ def _added(before: Sequence[str], now: Sequence[str]) -> list[str]:
 
 
 def _count_judged_items() -> None:
-    """Fill in `judged_additions` on the "no" answers of unfinished incidents.
+    """Fill in `judged_additions` on unfinished incidents' "no" answers about the duty to report.
 
-    An answer given before data items were added is marked as needing review. Any other covers the current items.
+    The field counts the additions of personal data items that the answer took into account. An answer given before
+    items were added is marked as needing review. Any other covers the current items.
     """
     answers = DutyAnswer.objects.filter(judged_additions=None, reply=DutyReply.NO)
     for answer in answers.filter(incident__in=Incident.objects.unfinished()).select_related("incident"):
@@ -176,9 +182,9 @@ def _count_judged_items() -> None:
 
 
 def _total_published_figures() -> None:
-    """Add the total to stored published counts that lack it.
+    """Add the total to each incident's stored snapshot of its published counts, where it is missing.
 
-    Earlier releases listed the rows without their total, and that must not look like a changed fact.
+    Earlier releases listed the counts without their total, and that must not look like a changed fact.
     """
     for incident in Incident.objects.filter(published_facts__isnull=False):
         counts = list(incident.quantities.filter(counted=Counted.AFFECTED, is_removed=False))

@@ -20,7 +20,10 @@ _NEAREST = 3
 
 
 def names_key(text: str) -> str:
-    """Return a comparison key for department names that ignores how they are separated and the "name only" suffix."""
+    """Return a comparison key for department names that ignores spaces, "・" and the suffix （名称のみ）.
+
+    That suffix marks a name that is kept as text, without being linked to a department.
+    """
     return name_key(text.replace(NAME_ONLY, "")).replace("・", "")
 
 
@@ -78,9 +81,9 @@ class DepartmentDirectory:
         return list(found.values())
 
     def _question(self, unknown: Shared, day: PartialDate) -> UnknownValueError:
-        """Return the error that asks the user to choose a department for an unknown or ambiguous name.
+        """Return the error that asks the user to choose a department for an unknown or ambiguous imported name.
 
-        The closest names come first. Each choice keeps the role that follows the name.
+        The closest names come first. Each choice keeps the department's stated role in the incident.
         """
         name = unknown.name
         bearers = self.book.bearers(name, day.end or self.today) or self.book.bearers(name, self.today)

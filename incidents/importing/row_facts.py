@@ -34,9 +34,9 @@ _NOTED = re.compile(r"(?P<actor>[^（(:：]+)(?:[（(:：](?P<note>[^（()）]*)
 
 @dataclass
 class RowFacts:
-    """The facts parsed from one imported row.
+    """The dates, responsible party and counts parsed from one row of an imported list of incidents.
 
-    `faults` maps a column heading to its error. `told` is None if there are any errors.
+    `faults` maps a column heading to its error. `told` holds the parsed incident, and is None if there are any errors.
     """
 
     told: Told | None = None
@@ -191,7 +191,7 @@ def _merged(
 
 
 def _with_shared_total(earlier: list[Figure], later: list[Figure]) -> Read[list[Figure]]:
-    """Combine two cells' figures, treating an unlabelled number of persons in one as the total of those in the other.
+    """Combine two cells' incident counts, taking an unlabelled number of persons in one as the other's total.
 
     Raises ValueError if that total is less than its parts.
     """

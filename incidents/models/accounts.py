@@ -11,7 +11,7 @@ from nerima_core.history.models import TrackedModel
 class AccountVersion(TrackedModel):
     """One version of an incident's public explanation (対外説明): the text that the office wrote for outsiders.
 
-    A row without a `number` is a draft, which only the upgrade creates. No service changes a confirmed text.
+    A row without a `number` is a draft, which only a software upgrade creates. No service changes a confirmed text.
     """
 
     SHOWN_AT_CREATION = ("number", "summary", "state", "cause")

@@ -61,10 +61,10 @@ def only_adds(change: ChangedFact) -> bool:
 
 
 def is_progress(changes: Sequence[ChangedFact], now: PublicExplanation, *, has_recovered: bool) -> bool:
-    """Return whether the changes are mere progress, so that what was announced was still true on its date.
+    """Return whether the changes to an incident's public explanation only add news, so the old text was true then.
 
-    `has_recovered` means that more data was recovered and the harm is unchanged, which explains a new current status
-    (現在の状況).
+    `has_recovered` means that more data was recovered and the harm is unchanged, which explains a rewritten current
+    status (現在の状況).
     """
 
     def is_harmless(change: ChangedFact) -> bool:

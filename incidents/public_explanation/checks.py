@@ -25,12 +25,11 @@ _BODY = re.compile(r"(?:部|課|室|係|担当|局|所|館|園|校|会|組合|�
 
 
 class TextWarning(NamedTuple):
-    """A warning about a public explanation's text.
+    """A warning about the text in which the municipality explains an incident to the public.
 
-    The office must change the text or check the box labelled `sentence`.
-
-    If `is_name` is set, the confirmation also applies to later versions. `part` names the part whose text is older than
-    its facts.
+    The privacy office must change the text, or confirm it by checking the box labelled `sentence`. `is_name` marks a
+    warning about a possible name, whose confirmation also applies to later versions. `part` names the field whose text
+    is older than the incident's facts.
     """
 
     key: str
@@ -90,9 +89,10 @@ def _is_reworded(account: PublicExplanation, standing: ExplanationStatus) -> boo
 
 
 def _unmentioned_items(account: PublicExplanation, standing: ExplanationStatus) -> list[str]:
-    """Return the data items added since the last version that the public explanation does not mention.
+    """Return the personal data items that an incident has gained but its public explanation does not mention.
 
-    An explanation with no data items is not used for a letter, so nothing is missing from it.
+    Only items added since the explanation's last version count. An explanation with no data items is not used for a
+    letter, so nothing is missing from it.
     """
     if not (standing.version and account.data_items):
         return []
@@ -130,9 +130,9 @@ def _outdated_texts(
 def _former_counts(
     account: PublicExplanation, source: IncidentRows, standing: ExplanationStatus
 ) -> Iterator[TextWarning]:
-    """Yield a warning for each superseded count that appears in the explanation's text.
+    """Yield a warning for each outdated number of affected persons or items in an incident's public explanation.
 
-    A count that the last version kept on purpose is skipped, as long as the figures have not changed since.
+    A number that the last version kept on purpose is skipped, as long as the figures have not changed since.
     """
     earlier = [str(row) for row in source.incident.quantities.filter(counted=Counted.AFFECTED)]
     former = former_counts([*earlier, *(row.facts.get(FIGURES, "") for row in standing.rows)], source.counts)

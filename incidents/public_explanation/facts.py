@@ -40,7 +40,7 @@ _ANY_UNIT = "件"  # replaces a nonstandard unit that a department entered
 
 @dataclass(frozen=True)
 class IncidentRows:
-    """An incident with its active departments, timeline events and measures. `counts` are its affected figures."""
+    """An incident with its active departments, timeline events, preventive measures and counts of what was affected."""
 
     incident: Incident
     shares: list[IncidentDepartment] = field(default_factory=list)
@@ -163,10 +163,10 @@ def _date_known_text(incident: Incident) -> str:
 
 
 def _relabelled(counts: Sequence[Quantity], labels: Mapping[str, str]) -> list[Quantity]:
-    """Return unsaved copies of the counts with the office's labels in place of the department's.
+    """Return unsaved copies of an incident's counts, with the department's labels replaced by the public ones.
 
-    If a group of persons has no office label, all the persons are merged into one total, because unnamed groups mean
-    nothing.
+    `labels` maps the former to the privacy office's wording. If a group of persons has no public label, all the persons
+    are merged into one total, because unnamed groups mean nothing.
     """
     _wholes, breakdown = split_breakdown(counts)
     rows = [
@@ -188,8 +188,9 @@ def _relabelled(counts: Sequence[Quantity], labels: Mapping[str, str]) -> list[Q
 
 
 def _figure_data(counts: Sequence[Quantity]) -> list[dict[str, Any]]:
-    """Return each count as a dict of value, unit and certainty, with all persons merged into one total at their first
-    row.
+    """Return each of an incident's counts as a dict of value, unit and certainty.
+
+    All counts of persons are merged into one total, which takes the place of the first.
     """
     total = total_persons(counts)
     figures = []

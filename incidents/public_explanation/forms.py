@@ -121,7 +121,9 @@ class ExplanationFormBase(StepForm):
         self.data = merged
 
     def renew(self) -> None:
-        """Update the form's `seen` and `lock` data to their current values, so that a stale form can be resubmitted."""
+        """Replace the submitted `seen` and `lock` values, which detect edit conflicts, so that the form can be sent
+        again.
+        """
         renewed: Any = copy(self.data)
         for name in self.fields.keys() & {"seen", "lock"}:
             renewed[self.add_prefix(name)] = self.initial[name]
@@ -252,7 +254,10 @@ class ExplanationFormBase(StepForm):
 
 
 class ExplanationForm(ExplanationFormBase):
-    """The form for all parts of a public explanation, with a follow-up question for each audience already informed."""
+    """The form for an incident's whole public explanation.
+
+    It asks whether to send an update to those already informed.
+    """
 
     seen = forms.CharField(widget=forms.HiddenInput)
 

@@ -29,7 +29,10 @@ _PROGRESS = "経過が加わったのみのため"
 
 
 class Answer(NamedTuple):
-    """The office's decision whether to inform an audience of a changed explanation, with the reason if not."""
+    """The office's decision whether to tell an earlier audience that an incident's public explanation has changed.
+
+    `reason` says why not.
+    """
 
     tells: bool
     reason: str = ""
@@ -37,12 +40,13 @@ class Answer(NamedTuple):
 
 @dataclass(frozen=True)
 class ExplanationInput:
-    """The office's input for a new version of a public explanation. A part missing from `parts` stays unchanged.
+    """The privacy office's input for a new version of an incident's public explanation.
 
-    damage    a SecondaryDamage or INVESTIGATED, used if the incident has no value
-    purposes  the kinds of document whose parts are required
+    parts     the texts, by name; one that is missing stays unchanged
+    damage    whether the leak caused further harm: a SecondaryDamage or INVESTIGATED, used if the incident has no value
+    purposes  the kinds of document whose texts are required
     checked   the keys of the warnings that the office has confirmed
-    answers   the follow-up decisions, by audience key
+    answers   whether to tell each earlier audience of the change, by audience key
     seen      the `stamp_of` value that the page showed, if the input came from a page
     """
 
@@ -70,9 +74,9 @@ def version_from(wording: ExplanationInput, source: IncidentRows, standing: Expl
 
 
 def is_investigated(incident: Incident, last: AccountVersion | None) -> bool:
-    """Return whether secondary damage (二次被害) stays "under investigation" (調査中) without asking the user again.
+    """Return whether further harm from the incident (二次被害) counts as "under investigation" (調査中) without asking.
 
-    The user is asked again when it is newly found whether anything leaked.
+    The user is asked again if the finding that nothing leaked was made or withdrawn since the `last` explanation.
     """
     if last and last.shown.get("damage") == INVESTIGATED:
         return bool(last.shown.get("is_harmless")) == incident.is_all_clear
@@ -169,8 +173,9 @@ def _warning_errors(unticked: Sequence[TextWarning]) -> dict[str, str]:
 
 
 def checkbox_name(part: str) -> str:
-    """Return the name of the checkbox field that confirms the outdated `part`, or all other warnings if `part` is
-    empty.
+    """Return the name of the checkbox that confirms a possibly outdated text (`part`) of an incident's explanation.
+
+    An empty `part` gives the checkbox for all other warnings.
     """
     return f"checked_{part}" if part else "checked"
 
@@ -190,9 +195,10 @@ def _answer_errors(questions: Sequence[Question], answers: Mapping[str, Answer])
 def _store_answers(
     incident: Incident, questions: Sequence[Question], answers: Mapping[str, Answer], actor: Actor
 ) -> None:
-    """Save a waiver on the incident for each audience that the office chose not to inform again, and clear the others'.
+    """Store on the incident the reason for each audience that will not be told of its changed explanation.
 
-    An audience without a waiver gets a task. The incident's lock is bumped, so that anyone editing it sees the change.
+    The other audiences' stored reasons are cleared, so each of them gets a task. The incident's lock is bumped, so that
+    anyone editing it sees the change.
     """
     waivers = dict(incident.waived_updates or {})
     reasons = []

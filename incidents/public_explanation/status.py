@@ -21,9 +21,9 @@ from nerima_core.history.fact_snapshots import ChangedFact
 
 
 class AccountNotReady(DomainError):
-    """Raised when the public explanation is not ready for anything new to be sent out.
+    """Raised when an incident's public explanation (対外説明) is not ready for use in a document or publication.
 
-    `url` is the page that fixes it.
+    `url` is the page on which to fix it.
     """
 
     def __init__(self, incident: Incident, why: str, kind: str = "") -> None:

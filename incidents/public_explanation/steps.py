@@ -11,9 +11,9 @@ _TITLE = "対外説明"
 
 
 def outward_documents_due(incident: Incident, duties: Duties) -> list[str]:
-    """Return the kinds of outward document that are due for the incident: the notice to the persons, the press release.
+    """Return which of these are due for the incident: the notice to the affected persons, the press release.
 
-    The explanation form then requires the parts for all of them at once.
+    The form for the incident's public explanation (対外説明) then requires the texts for all of them at once.
     """
     is_owed = {
         StatementKind.NOTICE: bool(duties.notice.articles and duties.notice.is_open),

@@ -74,8 +74,9 @@ _BY_MEANS: dict[str, str] = {
 
 
 def suggested_texts(source: IncidentRows, day: date) -> dict[str, str]:
-    """Return a dict from each part of the public explanation to a suggested text, which is "" if the
-    facts give none.
+    """Return a suggested text for each field of an incident's public explanation, such as its title or cause.
+
+    A text is "" if the incident's facts give none.
     """
     incident = source.incident
     return {
@@ -94,9 +95,10 @@ def suggested_texts(source: IncidentRows, day: date) -> dict[str, str]:
 
 
 def opening_texts(source: IncidentRows, last: AccountVersion | None) -> tuple[dict[str, str], dict[str, str]]:
-    """Return the initial texts and count labels for the public explanation form, from `last` if it is given.
+    """Return the initial texts, and the labels of the counts, for the form of an incident's public explanation.
 
-    An incident imported from a table starts with that table's text, for the office to read before confirming it.
+    They come from its previous version `last`, if given. Otherwise an incident imported from a spreadsheet starts with
+    the imported text, for the office to read before confirming it.
     """
     incident = source.incident
     if last is not None:
@@ -169,9 +171,9 @@ def _state(incident: Incident) -> str:
 
 
 def _course(source: IncidentRows, day: date) -> str:
-    """Return the suggested course of events: the incident's timeline (経緯) merged with its contacts.
+    """Return the suggested course of events: the incident's timeline (経緯) merged with who was notified when.
 
-    Timeline events keep their order. Within a day, a contact comes before the events that were entered after it.
+    Timeline events keep their order. Within a day, a notification comes before the events that were entered after it.
     """
     incident = source.incident
     contacts = incident.tellings.as_of(day).exclude(audience=Audience.PRESS).exclude(reach=Reach.UNDELIVERED)

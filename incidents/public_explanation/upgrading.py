@@ -137,9 +137,9 @@ def _present_version(source: IncidentRows, day: date) -> AccountVersion:
 
 
 def _chosen_advice(incident: Incident) -> str:
-    """Return the advice that the incident's next letter would have had under an earlier release.
+    """Return the advice to the affected persons that an earlier release would have put in the incident's next letter.
 
-    It warns of fraud unless a user chose otherwise.
+    It warns of fraud unless a user chose otherwise. It is "" if the incident is not open and needs no follow-up notice.
     """
     if incident.status != IncidentStatus.OPEN and not incident.owes_updates:
         return ""
@@ -156,9 +156,9 @@ def _default_summary(incident: Incident) -> str:
 
 
 def _page_version(source: IncidentRows, day: date) -> AccountVersion:
-    """Return an unsaved explanation version that matches what the incident's public page showed before the upgrade.
+    """Return an unsaved version of the incident's public explanation, as its public page read before the upgrade.
 
-    The page kept its own copy of the facts from the first edit after publication until its correction.
+    If the incident was edited after publication, the page showed its own copy of the facts until it was corrected.
     """
     version = _present_version(source, day)
     if kept := source.incident.published_facts:
@@ -178,8 +178,9 @@ def _page_version(source: IncidentRows, day: date) -> AccountVersion:
 
 
 def _as_draft(version: AccountVersion, incident: Incident) -> AccountVersion:
-    """Turn the unsaved `version` into a draft, keeping only text that the office wrote or that came from an imported
-    table.
+    """Turn the unsaved `version` of an incident's public explanation into a draft, without any private note's text.
+
+    Only text that the office wrote or that came from an imported table is kept.
     """
     version.number = None
     version.confirmed_on = None
@@ -194,7 +195,7 @@ def _as_draft(version: AccountVersion, incident: Incident) -> AccountVersion:
 def _was_page_task(incident: Incident, changes: Sequence[Any]) -> bool:
     """Return whether an earlier release would have shown a task to correct the incident's public page.
 
-    A stored copy of the page with no differences meant that the office had marked the summary as untrue.
+    If the page's stored facts equal the current ones, the office had marked its summary as untrue.
     """
     kept: Mapping[str, Any] = incident.published_facts or {}
     owed = {(change.label, alphanumerics(change.after)) for change in changes if change.before}
@@ -207,9 +208,10 @@ def _was_page_task(incident: Incident, changes: Sequence[Any]) -> bool:
 
 
 def _former_summary(told: str, incident: Incident) -> str:
-    """Return the value to store as the outdated description (内容): `told`, or "" if it equals the current one.
+    """Return `told`, the incident's description as it was announced, or "" if that equals the current one.
 
-    The value must differ from the current description, so that the explanation needs review.
+    The result is stored as the old description (内容). It must differ from the current one, so that the public
+    explanation is flagged for review.
     """
     return "" if told.split() == incident.summary.split() else told
 
@@ -217,9 +219,10 @@ def _former_summary(told: str, incident: Incident) -> str:
 def _outdated_announced_facts(
     incident: Incident, log: MessageLog, summary: str, day: date
 ) -> Iterator[tuple[str, str]]:
-    """Yield (label, old value) for each fact that changed after a letter or press release and had a follow-up task.
+    """Yield (label, old value) for each fact of the incident that changed after a letter or press release stated it.
 
-    Storing the old values makes the explanation need review (要見直し).
+    Only changes for which an earlier release showed a follow-up task count. Storing the old values flags the public
+    explanation for review (要見直し).
     """
     if not log.messages or not (incident.status == IncidentStatus.OPEN or incident.owes_updates):
         return

@@ -114,11 +114,11 @@ class PublicExplanation:
         return "、".join(self.figures) + (NO_LEAK if self.is_harmless and self.figures else "")
 
     def empty_parts(self, *kinds: str) -> list[str]:
-        """Return the names of the empty parts that documents of these kinds require."""
+        """Return the field names of the public explanation's empty texts that documents of these kinds require."""
         return [name for name in required_parts(kinds, self.damage) if not getattr(self, name).strip()]
 
     def lacking(self, kind: str = "") -> list[str]:
-        """Return the labels of everything that the explanation still lacks for a document of this kind."""
+        """Return the labels of what an incident's public explanation still lacks for a document of this kind."""
         labels = [LABELS[name] for name in self.empty_parts(kind)]
         if kind == StatementKind.NOTICE and not self.damage:
             labels.append("二次被害")

@@ -103,7 +103,10 @@ def page_items(account: PublicExplanation) -> list[tuple[str, str]]:
 @require_http_methods(["GET", "HEAD", "POST"])
 @with_request_cache
 def confirm_accounts(request: SignedInRequest) -> HttpResponse:
-    """Show and confirm the public explanations that block the yearly table of `?year=` or the batch of `?period=`."""
+    """Show and confirm the incidents' public explanations that must be ready before they are published together.
+
+    `?period=` selects a periodic publication of incidents, and `?year=` a fiscal year's table of incidents.
+    """
     today = timezone.localdate()
     label, back, incidents = _chosen(request)
     waiting = with_unready_explanation(
@@ -123,8 +126,9 @@ def confirm_accounts(request: SignedInRequest) -> HttpResponse:
 
 
 def _chosen(request: HttpRequest) -> tuple[str, str, Any]:
-    """Return the heading, the back URL and the incidents for the batch (`?period=`) or yearly table (`?year=`)
-    requested.
+    """Return the heading, the back URL and the incidents of the publication that the query string selects.
+
+    `?period=` selects a periodic publication of incidents, and `?year=` a fiscal year's table of incidents.
     """
     today = timezone.localdate()
     if "period" in request.GET:

@@ -35,10 +35,9 @@ class PublicationSteps(StepParts):
             yield self._sent(PAPERS[kind], max(days), [kind])
 
     def _announcement(self, step: Step) -> Step:
-        """Return the publication step (公表) for an incident that is to be published at once, leading to its press
-        release.
+        """Return the publication step (公表) of an incident that must be published at once, with its next action.
 
-        Sending the release also records the publication date.
+        That is normally to send a press release, which also records the publication date.
         """
         if any(row.sent_on for row in self._papers(PaperStatus.ISSUED, [StatementKind.PRESS_RELEASE], "")):
             button = self._after_account(self._button("公表日を登録", "publish_incident"))

@@ -35,7 +35,10 @@ def hold_step(incident: Incident, until: date, duties: Duties, *, may_decide: bo
 
 
 def batch_wait(incident: Incident, policy: PublicationPolicy | None, today: date) -> PendingEvent | None:
-    """Return the pending event for the end of the current batch period if the incident occurred in it, else None."""
+    """Return the incident's wait for the next periodic publication of incidents (一括公表), or None.
+
+    It is None without a policy, or if the incident's date is missing or before the current publication period.
+    """
     if policy is None:
         return None
     ended_on = periods(today, policy.batch_months)[0].last

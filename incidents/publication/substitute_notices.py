@@ -11,10 +11,10 @@ TAKEN_DOWN = "公表ページにプレスリリースの掲載なし"
 
 
 def has_lost_posting(incident: Incident) -> bool:
-    """Return whether the incident has a substitute for notifying the persons, and all its posted releases were taken
+    """Return whether an incident's press releases, which may stand in for notifying those affected, were all taken
     down.
 
-    It is False if no release was ever posted.
+    It is False if the incident records no substitute for that notification, or if no release was ever posted.
     """
     if not incident.substitute_measure:
         return False
@@ -23,10 +23,10 @@ def has_lost_posting(incident: Incident) -> bool:
 
 
 def substitute_may_have_lapsed(incident: Incident) -> bool:
-    """Return whether the substitute for notifying the persons may have lapsed, because its press release was taken
-    down.
+    """Return whether a press release that may have stood in for notifying the affected persons was taken down.
 
-    It is False if the office has given a reason for not posting the release again.
+    It is False if another release about the incident is still posted, or if the office has given a reason for not
+    posting the release again.
     """
     waived = [row[0] for waiver in (incident.waived_updates or {}).values() for row in waiver["values"]]
     return LABEL not in waived and has_lost_posting(incident)

@@ -18,9 +18,10 @@ _SHORTEST_QUOTATION = 8  # a shorter text, such as 「紙」, can also occur wit
 def outdated_parts(
     account: PublicExplanation | AccountVersion, versions: Sequence[AccountVersion], now: Facts
 ) -> Marks:
-    """Return a dict from part name to the facts that changed after its text was written or last confirmed.
+    """Return, for each part of an incident's public explanation, the facts that changed since it was last checked.
 
-    Only parts that still have the last version's text are included. This makes no query.
+    A part is checked when its text is written or confirmed. Only parts that have such changes and still have the last
+    version's text are included. This makes no query.
     """
     marks = {}
     for name in PARTS:
@@ -31,9 +32,10 @@ def outdated_parts(
 
 
 def _facts_since_reading(name: str, words: str, versions: Sequence[AccountVersion]) -> list[Facts]:
-    """Return the facts of each version since the part's text `words` was written or last confirmed.
+    """Return the incident's facts as stored with each version of its public explanation since a text was checked.
 
-    Return an empty list if the text is new or empty.
+    That is, since the part `name` got the text `words`, or since that text was last confirmed. Return an empty list if
+    the text is new or empty.
     """
     since: list[Facts] = []
     for version in reversed(versions):
@@ -46,9 +48,10 @@ def _facts_since_reading(name: str, words: str, versions: Sequence[AccountVersio
 
 
 def outdated_copies(account: PublicExplanation, last: AccountVersion | None, incident_id: int, answers: Facts) -> Marks:
-    """Return a dict from part name to changed facts, for parts into which an outdated incident text was newly copied.
+    """Return the parts of a public explanation into which out-of-date text from the incident was newly copied.
 
-    `answers` are facts that the user has entered but that are not saved yet.
+    The dict maps each part's name to the facts that changed after that text was written. `answers` are facts that the
+    user has entered but that are not saved yet.
     """
     confirmed = {name: getattr(last, name) if last and last.number else "" for name in PARTS}
     written = [

@@ -17,8 +17,9 @@ def figures_in(text: str) -> set[int]:
 
 
 def former_counts(earlier_figures: Iterable[str], counts: Sequence[Quantity]) -> set[int]:
-    """Return the numbers in earlier texts of the counts (件数・人数) that match neither a current count nor their
-    total.
+    """Return the numbers in `earlier_figures`, an incident's former counts as text, that are no longer current.
+
+    A number is current if it equals one of `counts` or their total of persons.
     """
     total = total_persons(counts)
     current = {total and total.value, *(row.value for row in counts)}

@@ -38,7 +38,7 @@ class FactSave(NamedTuple):
 class IncidentText(NamedTuple):
     """One of an incident's free texts, with the key of the section that prints it and the facts that it describes.
 
-    `position` is the index of the save at which the text last changed.
+    `position` is the index in `FactTrail.saves` at which the text last changed.
     """
 
     section: str
@@ -73,12 +73,13 @@ class FactTrail:
         return former_counts((save.facts[FIGURES] for save in self.saves), self.counts)
 
     def since(self, position: int) -> list[Facts]:
-        """Return the incident's facts after the save at `position` and after each later save."""
+        """Return the snapshots of the incident's facts from index `position` of `saves` on, oldest first."""
         return [save.facts for save in self.saves[position:]]
 
     def position_of(self, row: HistoryRow) -> int:
-        """Return the index of the last save that the history row's author knew of: an earlier one, or one in the same
-        request.
+        """Return the index in `saves` of the last change to the incident that the author of the history `row` knew of.
+
+        That is one made earlier, or in the same web request.
         """
         known = [
             position
@@ -88,8 +89,8 @@ class FactTrail:
         return max(known, default=0)
 
     def has_changed(self, spoken_of: Topics) -> bool:
-        """Return whether any of these topics' facts has changed, so that an old enough text about them would be
-        outdated.
+        """Return whether any of the incident's facts on these topics has changed, so that older text may
+        be outdated.
         """
         return any(spoken_of.changes(self.since(position), self.now) for position in range(len(self.saves)))
 

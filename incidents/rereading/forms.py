@@ -21,7 +21,7 @@ class ConfirmationsField(forms.MultipleChoiceField):
         super().__init__(label=label, choices=choices, widget=widget, required=False, help_text=help_text)
 
     def valid_value(self, value: object) -> bool:
-        """Accept any value, because the user may have confirmed a text and then rewritten it."""
+        """Accept any value: the user may have ticked a warning and also rewritten its text, so the choice is gone."""
         return True
 
 

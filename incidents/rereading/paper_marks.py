@@ -34,7 +34,10 @@ _EDIT = "edit_statement"
 
 @dataclass(frozen=True)
 class OutdatedSection:
-    """A warning that a draft section's `lines` were written before `changes`, or contain the superseded `counts`."""
+    """A warning that a section of an incident's draft document may be out of date.
+
+    Its `lines` were written before the facts in `changes` changed, or contain the superseded numbers in `counts`.
+    """
 
     key: str
     label: str
@@ -60,10 +63,10 @@ class _Reading(NamedTuple):
 
 
 class _Line(NamedTuple):
-    """One line of free text in a section, with the facts that it describes.
+    """One line of free text in a section of an incident's document, with the kinds of fact that it describes.
 
-    `position` is the index of the save at which its source last changed, or None if it was entered in the section
-    itself.
+    If the line was copied from one of the incident's texts, `position` is the index of the save that last changed that
+    text. It is None if the line was typed into the section itself.
     """
 
     text: str
@@ -94,9 +97,9 @@ def outdated_sections(paper: Statement, *, with_ticked: bool = False) -> list[Ou
 
 
 def _has_own_words(paper: Statement) -> bool:
-    """Return whether the office has entered its own text about the facts in a saved outward draft.
+    """Return whether staff typed their own text about the facts into a saved draft of an incident's public document.
 
-    It is False for a draft from release 1.0.0, which has no public explanation to compare with.
+    It is False for a draft from release 1.0.0, which has no public explanation (対外説明) to compare with.
     """
     if not (paper.pk and paper.account_version_id):
         return False
@@ -171,9 +174,9 @@ def _mark(
 
 @request_cached
 def _readings(incident_id: int, kind: str) -> dict[str, list[_Reading]]:
-    """Return a dict from section key to its edits and confirmations, in the incident's documents of `kind`.
+    """Return, by section key, each time that staff edited a section's text or confirmed that it is still correct.
 
-    An empty `kind` means the reports to the Commission.
+    It covers the incident's documents of `kind`. An empty `kind` means the reports to the Commission.
     """
     rows = StatementSection.history.filter(statement__incident=incident_id, statement__key__erased_at=None)
     rows = rows.filter(statement__kind=kind) if kind else rows.exclude(statement__law="")

@@ -27,16 +27,19 @@ def require_reread(paper: Statement) -> None:
 
 
 def confirmed_section_keys(paper: Statement, ticks: Collection[str]) -> list[str]:
-    """Return the keys of the draft's outdated sections if `ticks` confirms exactly the current warnings, else `[]`."""
+    """Return the keys of an incident draft's outdated sections if the user confirmed rereading them, else `[]`.
+
+    `ticks` are the submitted checkbox values. One must match exactly the sections that are outdated now.
+    """
     marks = outdated_sections(paper) if ticks else []
     return [mark.key for mark in marks] if stamp_of(marks) in ticks else []
 
 
 @transaction.atomic
 def reread_statement(paper: Statement, *, keys: Collection[str], actor: Actor) -> None:
-    """Record that the draft's sections with these keys were reread and are still correct. Raises NoLongerDraft.
+    """Record that these sections of an incident's draft document were reread and are still correct.
 
-    No text changes, so an approval stays valid.
+    No text changes, so an approval stays valid. Raises NoLongerDraft.
     """
     row = Statement.objects.select_for_update(of=("self",)).select_related("incident").get(pk=paper.pk)
     rules.require(actor, TICK, row.incident)

@@ -27,7 +27,7 @@ _LONGEST_QUOTE = 30
 
 @dataclass(frozen=True)
 class Topics:
-    """The labels of the facts that a text describes, so that a change to one of them makes the text outdated.
+    """The labels of the incident facts that a text describes, so that a change to one of them outdates the text.
 
     The facts in `once_known` are usually learned after the text is written, so their first value does not outdate it.
     """
@@ -123,8 +123,8 @@ _TYPED_LINES: Mapping[str, Topics] = {
 
 
 def typed_line_topics(key: str) -> Topics:
-    """Return the facts that a line entered in the section `key` describes.
+    """Return the incident facts whose change outdates a line that a user typed into the document section `key`.
 
-    In an undeclared section, it may be any fact.
+    For a section that `_TYPED_LINES` does not list, that is any fact.
     """
     return _TYPED_LINES.get(key, _ANYTHING)

@@ -21,9 +21,7 @@ _NOT_AGAIN = Answer(tells=False, reason="連絡済みで、法令上の通知義
 
 
 class NotPlain(DomainError):
-    """Raised when an incident cannot be closed on one page: a reporting criterion may apply, or
-    something is unknown.
-    """
+    """Raised when an incident cannot be closed in one step: it may have to be reported, or something is unknown."""
 
     default_message = (
         "この事故には、判定や確認が必要な事項があるため、まとめて終了できません。「対応の手順」に沿って進めてください。"

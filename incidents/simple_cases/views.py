@@ -57,7 +57,9 @@ class SettleIncidentView(ExplanationFormView):
         return is_plain(self.object, duties_of(self.object, self.today))
 
     def _refuse(self) -> HttpResponse:
-        """Redirect back with an error, because the incident no longer qualifies for closing on one page."""
+        """Redirect back with an error, because the incident is no longer simple enough to accept and
+        close in one step.
+        """
         messages.error(self.request, NotPlain.default_message)
         return htmx_redirect(self.request, self.get_back_url())
 

@@ -32,7 +32,10 @@ def was_already_sent(statement: Statement, dispatch: Dispatch) -> bool:
 
 
 def facts_day(statement: Statement, dispatch: Dispatch) -> date:
-    """Return the date whose facts a draft must state: its own if it was already sent, else its date at issue."""
+    """Return the date as of which an incident's draft document must state the facts.
+
+    That is the draft's own date if the user marked it as already sent, else the date that it will have when issued.
+    """
     return statement.paper_day if was_already_sent(statement, dispatch) else day_at_issue(statement.paper_day)
 
 
@@ -44,7 +47,7 @@ def dated(statement: Statement, day: date) -> Statement:
 
 
 def head_facts(statement: Statement) -> list[Fact]:
-    """Return the facts that a document prints outside its sections, as of its date: the issuer and the title.
+    """Return the issuer and the title that an incident's document should print, as of its date.
 
     The facts `issuer` and `title` are named after the fields that they fill.
     """

@@ -180,9 +180,9 @@ def _sections_of(report: Statement) -> list[StatementSection]:
 
 
 def unreported(report: Statement, text: str) -> str:
-    """Return the lines of `text` that the previous report did not print.
+    """Return the lines of `text` that the incident's previous report did not print.
 
-    Nobody in the office may have read them yet.
+    Nobody in the privacy office may have read them yet.
     """
     sent = "\n".join(section.text for section in last_reported(report))
     return "\n".join(line for line in text.splitlines() if line.strip() not in sent)

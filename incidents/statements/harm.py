@@ -34,7 +34,8 @@ def receiver_line(incident: Incident) -> str:
 def lacks_harm(report: Statement) -> bool:
     """Return whether a final report (確報) still lacks the answer on whether data was leaked, lost or damaged.
 
-    A withdrawal needs no answer. A draft that an earlier release let be submitted for approval keeps that approval.
+    It is False if the incident was cancelled, and for a draft already submitted for approval, which an earlier release
+    allowed without the answer.
     """
     if report.kind != StatementKind.FINAL or report.incident.status == IncidentStatus.CANCELLED:
         return False

@@ -73,8 +73,8 @@ def _name(number: int) -> str:
 
 
 def _label(number: int, title: str) -> str:
-    """Return the numbered heading for an incident in a joint release.
+    """Return the numbered heading for an incident in a joint press release.
 
-    A bar is replaced, as it would make a timeline row.
+    A vertical bar in the title is replaced, because a line with one is printed as a row of the timeline table.
     """
     return f"{_name(number)}　{title.replace(BAR, '／')}"

@@ -27,7 +27,10 @@ def measure_note(facts: Facts, measure: Measure) -> str:
 
 
 def says_the_same(drafted: str, now: str) -> bool:
-    """Return whether two generated texts of a section are equivalent: equal, except for measures completed since."""
+    """Return whether two generated texts of a section of an incident document are equivalent.
+
+    They must be equal, except for the notes on preventive measures that have been completed since.
+    """
     before = drafted.split("\n")
     after = now.split("\n")
     return len(before) == len(after) and all(map(_is_same_line, before, after, strict=False))

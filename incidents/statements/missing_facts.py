@@ -42,14 +42,20 @@ COLUMNS = {"cause": "cause", "data_items": "data_items", "finder": "finder", "me
 
 @dataclass(frozen=True)
 class Counts:
-    """The affected and handled counts that a user entered in a draft report."""
+    """The quantities entered in a draft incident report: how many were affected, and how many were handled.
+
+    For example, 36 persons were affected when 276 sheets were handled.
+    """
 
     affected: Sequence[Figure]
     handled: Sequence[Figure]
 
 
 def unknown_facts(statement: Statement) -> set[str]:
-    """Return the keys of the statement's sections whose fact the incident still lacks, and will take from the draft."""
+    """Return the keys of an incident report's sections for which the incident has no data yet.
+
+    What a user enters in these sections is then stored on the incident. A cancelled incident gives an empty set.
+    """
     incident = statement.incident
     if incident.status == IncidentStatus.CANCELLED:  # a cancelled incident takes no new facts
         return set()
@@ -89,7 +95,10 @@ def entered_facts(statement: Statement, texts: Mapping[str, str], secondary_dama
 
 
 def columns_of(facts: Mapping[str, str], secondary_damage: str) -> dict[str, object]:
-    """Convert the result of `entered_facts` into a dict of incident field values."""
+    """Convert facts entered in a draft report, keyed by section, into a dict of incident field values.
+
+    `secondary_damage` is the selected choice for that field; the section's text becomes its note.
+    """
     values: dict[str, object] = {name: facts[key] for key, name in COLUMNS.items() if key in facts}
     if "secondary_damage" in facts:
         values |= {"secondary_damage": secondary_damage, "secondary_damage_note": facts["secondary_damage"]}
@@ -135,9 +144,9 @@ def complete_statement(
 ) -> Statement:
     """Save `texts` into a draft report by section key, store any new facts on the incident, and refresh the draft.
 
-    `secondary_damage` is the choice for the incident, `values` are its other fields, and `events` are added to its
-    timeline. `counts` are the figures that it lacked, and `item_change` is passed to `edit_incident`. `reread` contains
-    the hash of the outdated-text warnings that the user confirmed.
+    `secondary_damage` and `values` are field values for the incident, and `events` are added to its timeline. `counts`
+    are the numbers affected and handled that it lacked. `item_change` is the kind of change to its personal data items.
+    `reread` contains the hash of the outdated-text warnings that the user confirmed.
     """
     rules.require(actor, "complete_statement", statement.incident)
     ticked = confirmed_section_keys(statement, reread)
@@ -200,7 +209,7 @@ def store_facts(
     item_change: str,
     done_on: date | None,
 ) -> Statement:
-    """Store on the incident the facts that it lacks from the draft's `texts`, and regenerate those sections from it.
+    """Copy the facts that an incident lacks from a draft report's `texts` to it, and regenerate those sections.
 
     Call this in the transaction that saved `texts` into the draft.
     """

@@ -41,7 +41,10 @@ class OpenItemsForm(TwoColumnForm):
             self.order_fields(order)
 
     def follow_ups(self) -> dict[str, date | None]:
-        """Return a dict from section key to the follow-up date if the item is marked as unknown, else to None."""
+        """Return a dict from each section of an incident's final report to the date promised for its missing facts.
+
+        The value is None for a section that is not marked as still unknown.
+        """
         ticks = [name for name in self.fields if name.startswith("open_")]
         given = self.cleaned_data
         return {name.removeprefix("open_"): given.get(DAY) if given.get(name) else None for name in ticks}

@@ -47,7 +47,10 @@ def follow_up_recipient_count(incident: Incident, groups: NoticeGroups) -> int:
 
 
 def notice_coverage(notice: Statement, recipients: int | None, reach: str) -> dict[str, object]:
-    """Return the notice's `coverage` value: the recipient group and their number, which is None if it goes to all."""
+    """Return {"reach": group, "recipients": number} for a notice to the persons affected by an incident.
+
+    The number is None if none was given, or if the notice has no group and goes to all of them.
+    """
     counted = persons_of(notice.incident.quantities.filter(is_removed=False))
     reach = _checked_reach(notice, reach, recipients)
     least = counted.least or counted.most if counted else None  # an upper bound has no minimum
@@ -57,9 +60,10 @@ def notice_coverage(notice: Statement, recipients: int | None, reach: str) -> di
 
 
 def _checked_reach(statement: Statement, reach: str, persons: int | None) -> str:
-    """Return the validated recipient group of a notice. A correction derives its group from the notice it replaces.
+    """Validate and return `reach`, the group of an incident's affected persons that a notice is sent to.
 
-    Raises ValidationError if no group was chosen, or if `persons` exceeds the group's size.
+    A corrected notice derives its group from the notice it replaces. Raises ValidationError if no group was chosen, or
+    if `persons` exceeds the group's size.
     """
     if replaced := _replaced(statement):
         reach = (Statement.objects.get(pk=replaced.row).coverage or {}).get("reach", "")

@@ -26,7 +26,10 @@ KINDS: dict[str, StatementKind] = {ReportKind.PROMPT: StatementKind.PROMPT, Repo
 
 
 def report_contacts() -> QuerySet[Telling]:
-    """Return the contacts that mention a prompt or final report, except those logged by sending a document."""
+    """Return the entries in incidents' contact logs that say that a prompt or final report was made.
+
+    Entries that were logged by sending a document from this system are excluded.
+    """
     dispatches = Dispatch.objects.filter(kind=Statement.PAPER_KIND, case=OuterRef("incident"))
     owners = dispatches.alias(line=Cast(KT("options__telling"), IntegerField())).filter(line=OuterRef("pk"))
     found: QuerySet[Telling] = Telling.objects.in_use().filter(~Exists(owners), report_kind__in=KINDS)
@@ -34,9 +37,9 @@ def report_contacts() -> QuerySet[Telling]:
 
 
 def interim_report_lines(incident: Incident) -> set[int]:
-    """Return the primary keys of the contacts logged by sending an interim report (続報).
+    """Return the pks of the incident's contact log entries that were made by sending an interim report (続報).
 
-    These contacts are stored like those of a prompt report (速報).
+    These entries are stored like those of the first, prompt report (速報).
     """
     options = Dispatch.objects.filter(kind=Statement.PAPER_KIND, row=OuterRef("pk")).values("options")[:1]
     reports = incident.statements.filter(kind=StatementKind.PROMPT).annotate(options=Subquery(options))
@@ -57,15 +60,15 @@ def owed_laws_of(incident: Incident, duties: Duties, kind: str) -> list[str]:
 
 
 def _covers(paper: Statement, contact: Telling) -> bool:
-    """Return whether the report was sent on or after the contact's date, and so accounts for the contact."""
+    """Return whether an incident report was sent on or after the date of a logged contact, and so accounts for it."""
     return paper.left_on is not None and paper.left_on >= (contact.told_on.start or date.min)
 
 
 def contact_for(report: Statement, day: date, *, is_left: bool = False) -> Telling | None:
-    """Return the logged contact that corresponds to sending the report on `day`, or None.
+    """Return the entry in the incident's log of contacts that corresponds to sending the report on `day`, or None.
 
-    `is_left` means that the report was sent before it was entered. The date may then differ, if only one contact is
-    unaccounted for.
+    `is_left` means that the report was sent before it was entered. The date may then differ, if only one entry has no
+    matching report.
     """
     names = [name for name, kind in KINDS.items() if kind == report.kind]
     contacts = list(report_contacts().filter(incident=report.incident_id, report_kind__in=names))
@@ -87,7 +90,10 @@ def was_sent_before_entry(report: Statement) -> bool:
 
 
 def already_sent_options(report: Statement, particulars: IssueDetails) -> dict[str, object]:
-    """Return the Dispatch options for a leak report entered as already sent: its sending date and matching contact."""
+    """Return the Dispatch options for an incident report that was sent before it was entered in this system.
+
+    They are its sending date, and the matching entry in the incident's log of contacts, if any.
+    """
     day = particulars.sent_on
     if report.kind not in LEAK_REPORTS or day is None:
         return {}

@@ -50,7 +50,11 @@ def preview_with_input(statement: Statement, typed: Mapping[str, Any]) -> tuple[
 
 
 def _with_rows(facts: Facts, told: Mapping[str, str], typed: Mapping[str, Any]) -> Facts:
-    """Return the facts with the timeline entries, measures and counts from the form input added."""
+    """Return an incident report's `facts` plus the unsaved timeline entries and measures from its form.
+
+    Counts entered in the form replace the stored ones. `typed` is the form's input, and `told` has the free texts
+    "events" and "measures".
+    """
     lines = [*typed.get("events", ()), *event_lines(told.get("events", ""), facts.incident)]
     days = {"due_on": typed.get("measures_due_on"), "done_on": typed.get("measures_done_on")}
     measures = [Measure(text=line, **days) for line in measure_lines(told.get("measures", ""))]

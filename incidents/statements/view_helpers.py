@@ -97,10 +97,10 @@ class DraftEditor[Form: BaseForm](StatementView, ServiceFormView):
         return {"statement": self.object, "fragment": self.preview(form), "standing": self.standing}
 
     def url_after_writing(self, draft: Statement) -> str:
-        """Return the URL to redirect to after saving the draft.
+        """Return the URL to redirect to after saving the draft of an incident's document.
 
-        This is the form while parts are missing, the incident after approval was requested (except for a prompt
-        report), and otherwise the issue page.
+        While parts are missing, this is the form that completes them. Otherwise it is the page that issues the
+        document, or the incident's page if approval was requested for anything but a prompt report (速報).
         """
         missing = missing_parts(draft)
         if SUBMIT in self.request.POST and not missing and draft.kind != StatementKind.PROMPT:

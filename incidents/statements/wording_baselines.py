@@ -22,10 +22,11 @@ from nerima_core.history.write_context import SYSTEM
 
 @transaction.atomic
 def adopt_wording() -> None:
-    """Set the currently generated text as the baseline of each older draft's sections whose facts are unchanged.
+    """Update the incident document drafts of an earlier release, so that new default wording does not outdate them.
 
-    A draft that may have been approved or sent keeps its text. Any other report takes the current wording. Any other
-    external document has to be drafted again from a public explanation.
+    Where the facts are unchanged, the text generated now becomes the one that each section is compared with. A draft
+    that may have been approved or sent keeps its text. Any other report takes the current wording. Any other external
+    document has to be drafted again from a public explanation.
     """
     drafts = Statement.objects.filter(status=PaperStatus.DRAFT, wording_edition__lt=WORDING_EDITION)
     for draft in drafts.filter(key__erased_at=None):

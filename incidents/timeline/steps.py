@@ -12,9 +12,9 @@ from nerima_core.web.steps import Button, PendingEvent, Step
 
 
 def new_fact_steps(incident: Incident, may: Collection[str]) -> Iterator[Step]:
-    """Yield the step for reviewing a department's new facts, or for awaiting the office, by the actions in `may`.
+    """Yield the incident page's step for a department's report of new facts: the office reviews, the department waits.
 
-    The case page annotates `incident` with `has_new_facts`.
+    `may`, the user's permitted actions, decides which is shown. The page annotates `incident` with `has_new_facts`.
     """
     has_new_facts = getattr(incident, "has_new_facts", False)
     title = "追加の報告の確認"

@@ -38,7 +38,7 @@ class Countdown:
 
     @property
     def note(self) -> str:
-        """A note such as 「（12月28日まで）」 on why fewer days are left than the deadline suggests, or ""."""
+        """A note such as 「（12月28日まで）」 if office closures leave fewer days than the deadline suggests, or ""."""
         if self.closed_to:
             return "（閉庁日）"
         if not (self.until and self.days):
@@ -47,8 +47,8 @@ class Countdown:
 
     @property
     def last_day(self) -> str:
-        """The text shown instead of "0 days left": "by today" (本日まで), or the deadline if only closed
-        days remain.
+        """The text shown instead of "0 days left": "by today" (本日まで), or the deadline if the office is closed until
+        then.
         """
         return f"{_month_day(self.closed_to) if self.closed_to else '本日'}まで"
 

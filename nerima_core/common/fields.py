@@ -115,7 +115,7 @@ class PartialDateFormField(forms.Field):
             raise date_validation_error(error) from error
 
     def parse(self, text: str, around: Around) -> PartialDate:
-        """Parse the text as a date, using `around` to supply a missing year. Raises ValueError."""
+        """Parse the text as a date, taking a missing year from the reference day `around`. Raises ValueError."""
         return dates.date_of(text, around)
 
     def echo(self, text: str) -> dict[str, str]:

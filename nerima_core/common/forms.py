@@ -60,7 +60,8 @@ class WardBoundField(BoundField):
 
     @property
     def echo(self) -> dict[str, str]:
-        """The context that explains a submitted date if a year was added or part of it was ignored; otherwise `{}`.
+        """The template context that shows how a submitted date was read, if a year was assumed or text ignored; else
+        `{}`.
 
         It is rendered on the server for browsers without JavaScript.
         """

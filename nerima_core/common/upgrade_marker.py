@@ -44,7 +44,7 @@ def read() -> Marker | None:
 
 
 def remove() -> None:
-    """Delete the upgrade marker file, which declares that the data belongs to this release."""
+    """Delete the file that marks an unfinished upgrade. Its absence means that the data belongs to this release."""
     _path().unlink(missing_ok=True)
 
 

@@ -56,11 +56,11 @@ class OtherAction(NamedTuple):
 
 @dataclass
 class CasePage[Paper: Any]:
-    """The page of one case, with the form of its next step inline. An instance serves one HTTP request.
+    """The page of one disclosure request or incident, with its next step's form inline. Serves one HTTP request.
 
     may            the actions that the user may take on `case`
     advance_route  the URL name to which the page's forms post
-    parameter      the query parameter that selects one of `papers`
+    parameter      the query parameter that selects one of `papers`, the case's documents
     offers_issued  whether a document always stays selected after its issue, and not only until it is sent
     """
 
@@ -156,10 +156,10 @@ class CasePage[Paper: Any]:
         return f"{self.case.get_absolute_url()}?{self.parameter}={paper.pk}"
 
     def _url_after(self, step: Step) -> str:
-        """Return the case page URL to redirect to after `step`, selecting the step's document if it stays open.
+        """Return the case page URL to redirect to after `step`, with or without the step's document selected.
 
-        For a user who may issue it, an unsent document, or a draft that the URL selected, stays open. An approver moves
-        on.
+        It stays selected only for a user who may issue it, and only if it is a draft that the URL had selected, or is
+        issued but unsent (or just issued, with `offers_issued`).
         """
         if _is_draft(step) and self.may_issue:
             paper = self.kind.get(step.paper.pk)
@@ -172,7 +172,10 @@ class CasePage[Paper: Any]:
         return str(self.case.get_absolute_url())
 
     def _listed(self, step: Step) -> Step:
-        """Return `step` for the list of steps, with its draft's button or event links pointing to this case page."""
+        """Return `step` for the page's list of steps, with its links changed to open on this case page.
+
+        This affects the button for a draft document, and the links for recording an event that the step waits for.
+        """
         if step.wait and step.is_open:
             return self._with_events_in_place(step)
         if step.button and _is_draft(step):
@@ -194,7 +197,10 @@ class CasePage[Paper: Any]:
         return replace(step, button=button, wait=replace(step.wait, events=events))
 
     def _with_event(self, steps: list[Step]) -> list[Step]:
-        """Return `steps` with the pending event that the URL selects, if any, opened as the next step."""
+        """Return `steps`, with a waiting step made the next step if the URL selects one of its buttons.
+
+        Such a button records something that the case awaits from outside, such as the requester's visit.
+        """
         url = self.query.get(EVENT)
         for step in steps:
             if step.wait is None or not step.is_open:
@@ -215,7 +221,9 @@ class CasePage[Paper: Any]:
         return bool(getattr(connection, "is_read_only", False))
 
     def bends(self, table: Sequence[OtherAction], progress: object) -> Iterator[tuple[str, str, str]]:
-        """Yield the sentence, term and URL of each `OtherAction` in `table` that the user can take now."""
+        """Yield (description, official term, URL) for each out-of-sequence action in `table` that the user can take
+        now.
+        """
         for action, sentence, term, when, query in table:
             rows = action in self.may and when(progress)
             if rows is True:

@@ -308,7 +308,7 @@ class PaperKind:
         return {}
 
     def orphans(self, written: Sequence[Any] | None) -> list[int]:
-        """Return the keys of the drafts whose subject no longer exists or applies.
+        """Return the keys of the draft documents that are obsolete, such as those about a cancelled incident.
 
         `written` limits the search to drafts about those rows of `subject_models`; None checks all drafts.
         """
@@ -320,7 +320,7 @@ class PaperKind:
 
 
 def finished_page(code: str, row: Any, day: date) -> str:
-    """Render the sheet `code` for `row` as HTML, in the layout for `day` and without the "draft" mark."""
+    """Render `row` as HTML in the printed form `code`, using the layout for `day` and without the "draft" mark."""
     sheet = sheets.get(code)
     return sheets.render_fragment(sheet, {**sheet.values(row), "mark": ""}, sheets.layout_for(sheet, row, today=day))
 

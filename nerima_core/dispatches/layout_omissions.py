@@ -27,7 +27,10 @@ _MOST_QUOTED = 5
 
 
 def sheet_use(layout: Layout, day: date, read_values: Callable[[], Values]) -> LayoutUse:
-    """Build the `LayoutUse` for a document that is rendered directly from a sheet's values."""
+    """Build a `LayoutUse`, a document's layout with the values to print in it, for a register form.
+
+    `read_values` is called at most once, when the values are first needed.
+    """
     values = cache(read_values)
     sheet = sheets.for_layout(layout["code"])
     return LayoutUse(layout, day, values, lambda other: plain_text(sheets.render_fragment(sheet, values(), other)))
@@ -68,7 +71,10 @@ def quoted(texts: list[str]) -> str:
 
 
 def left_out(kind: PaperKind, row: Model, options: Options) -> list[str]:
-    """Return the entered lines that the edited layout omits, except those that the drafter has added by hand."""
+    """Return the lines of user input that a document does not print because its layout (template) was edited.
+
+    Lines that the drafter has added to the document by hand are not returned.
+    """
     try:
         return _left_out(kind, row, options)
     except NoLayout, BrokenLayout:  # these errors block the document elsewhere, with their own message

@@ -141,7 +141,10 @@ class DispatchQuerySet(TrackedQuerySet):
         return self.filter(status=Status.DRAFT, approval__in=SUBMITTED, key__erased_at=None)
 
     def to_approve(self) -> Self:
-        """Filter to the dispatches that await approval, including any issued first, such as a prompt report (速報)."""
+        """Filter to the outgoing documents that await approval.
+
+        That includes those issued before their approval, such as an incident's prompt report (速報).
+        """
         return self.filter(approval=Approval.REQUESTED, status__in=(Status.DRAFT, *IN_FORCE))
 
 

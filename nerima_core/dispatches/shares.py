@@ -15,7 +15,10 @@ from nerima_core.organization.reassignment import Share, Way
 
 
 def register_shares() -> None:
-    """Register the dispatches that await approval as rows that move to a successor department. Called at start-up."""
+    """Register that outgoing documents awaiting approval move to the successor of a reorganized department.
+
+    Called at start-up.
+    """
     waiting = Share(
         "department",
         "決裁待ちの書類",

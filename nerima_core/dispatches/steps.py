@@ -38,9 +38,10 @@ def with_approval_request_button(step: Step, issue_url: str, label: str = "決�
 def paper_step(
     step: Step, stage: str, dispatch: int | None, *, paper: str, url: str, issue_url: str, verb: str = "発出"
 ) -> Step:
-    """Return `step` with the note, button and links for its document's `stage`, which is one of `UNDER_WAY`.
+    """Return a case's checklist `step` with the note, button and links for how far its outgoing document has got.
 
-    With an empty `issue_url`, the step is read-only and has no button.
+    `stage` is one of `UNDER_WAY`, such as awaiting approval, or issued but unsent. With an empty `issue_url`, the step
+    is read-only and has no button.
     """
     if present_stage(stage, dispatch) == LAPSED:
         button = Button("変更された内容を確認", issue_url) if issue_url else None

@@ -151,9 +151,10 @@ class Chart:
                 yield replace(record, cells={KIND: "", PARENT: "", NAME: ""})
 
     def _doubtful_name_row(self, record: Record, strays: set[str]) -> Record | None:
-        """Return a row that only asks whether a new name in `record` is really a unit, or None if no name is doubtful.
+        """Return an import row that only asks if a new name in the organization chart is really a unit, or None.
 
-        The name may be a title or a note, so no units are placed under it.
+        None means that no name in `record` is doubtful. A doubtful one may be a title or a note, so no units are placed
+        under it.
         """
         written = {level: name for level in LEVELS if level not in record.given and (name := self._name(record, level))}
         for level, name in written.items():
@@ -200,9 +201,10 @@ class Chart:
         return units
 
     def _with_organ(self, record: Record, units: list[tuple[str, str]]) -> list[tuple[str, str]]:
-        """Return `units` placed under the organ (実施機関) that the user has chosen for one of them, if any.
+        """Return a chart row's (level, name) path under the organ that the user chose for one of its units, if any.
 
-        The units above that one are dropped from the path, because they belong to the mayor's organ.
+        An organ (実施機関) is the mayor or an independent body, such as the board of education. Units above the one
+        that the user placed are dropped from the path, because they belong to the mayor.
         """
         if not units or units[0][0] == ORGAN:
             if ORGAN in record.corrected and len(units) > 1:

@@ -19,7 +19,10 @@ _UNCLEAR = (
 
 
 def path_column(labels: set[str]) -> str:
-    """Return the label of the single column that names the units, or "" if other columns give their level or parent."""
+    """Return the heading of the one imported column that names departments, and so may have paths (見本部/見本課).
+
+    Returns "" if there is none, or if other columns give a department's level or parent.
+    """
     naming = labels & {KIND, PARENT, NAME, *LEVELS}
     if naming in ({NAME}, {SECTION}):
         return naming.pop()

@@ -20,10 +20,10 @@ _OTHER_HEAD = re.compile("[市町村]長|知事")
 
 
 class DepartmentPlacement:
-    """The matches between an organization chart's new rows and departments that were registered provisionally.
+    """Matches the rows of an imported organization chart to departments registered before it, to avoid duplicates.
 
-    `placed` maps a row's line to the department that it means. `questions` maps a line to a question if that is
-    unclear.
+    `placed` maps a row's line number to the department that it means. `questions` maps a line number to a question for
+    the user if that is unclear.
     """
 
     def __init__(self, tree: DepartmentTree, units: list[Unit], answers: Mapping[str, str]) -> None:

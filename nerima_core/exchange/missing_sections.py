@@ -22,7 +22,10 @@ def may_add(user: User) -> bool:
 
 
 def name_in(text: str) -> str:
-    """Return the name under which the section (課) in a cell can be added, or "" if it is unclear or already exists."""
+    """Return the last word of an imported cell as the name for a new section (課).
+
+    Returns "" if the word is not a plain section name, or if a department already has that name.
+    """
     name = "".join(text.split()[-1:])
     if _PLAIN_NAME.fullmatch(name) and not Department.objects.filter(name=name).exists():
         return name

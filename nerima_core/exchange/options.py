@@ -61,7 +61,10 @@ class Options:
     lasting: list[str] = field(default_factory=list)
 
     def accepts(self, question: Question) -> bool:
-        """Return whether the user has confirmed the question's guess. Always False for a question with choices."""
+        """Return whether the user has confirmed the guess that the import made for this question.
+
+        Always False for a question with choices.
+        """
         if question.choices or not (self.accepted or self.lasting):
             return False
         return question.lasting_key in self.lasting or not {question.key, question.column}.isdisjoint(self.accepted)

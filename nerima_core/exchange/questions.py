@@ -36,14 +36,18 @@ class Question:
 
     @property
     def key(self) -> str:
-        """A hash that identifies this question and similar ones in forms and stored answers. It quotes no file text."""
+        """A hash shared by this import question and similar ones, which identifies them in forms and stored answers.
+
+        Being a hash, it reveals no text from the imported file.
+        """
         return digest(self.column, self.topic or (self.message if self.is_risky else message_pattern(self.message)))
 
     @property
     def lasting_key(self) -> str:
-        """The key under which the answer is remembered for later files, or "" if it is not remembered.
+        """The key under which the user's answer is reused when later files are imported, or "" if it is not reused.
 
-        Unless the question `is_lasting`, a later file is asked again if the quoted text differs.
+        With `is_lasting`, the answer covers all similar questions. Otherwise it covers only a question that quotes the
+        same text from the file.
         """
         if self.is_lasting:
             return self.key
@@ -51,9 +55,9 @@ class Question:
         return digest(self.column, self.message) if self.column and is_quoting else ""
 
     def as_json(self, row: int) -> dict[str, Any]:
-        """Return the question as an item of a command's JSON `questions`, which `notes` repeats.
+        """Return the question as an item for the `questions` and `notes` lists in an import command's JSON output.
 
-        Row 0 is the whole file.
+        `row` is 0 for a question about the whole file.
         """
         return {"row": row, "column": self.column, "message": self.message}
 

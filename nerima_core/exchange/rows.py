@@ -182,9 +182,9 @@ def fill_in(records: Sequence[Record], constants: Mapping[str, str]) -> None:
 def match_values(
     records: Sequence[Record], values: Mapping[str, Mapping[str, str]], widgets: Mapping[str, Text]
 ) -> None:
-    """Replace cell values according to the user's value mappings, in place.
+    """Replace imported cell values in place, as the user chose in `values`: {column heading: {old: new}}.
 
-    A mapping matches either a whole cell or one of the values that a cell lists.
+    An old value matches either a whole cell or one of the values that a cell lists.
     """
     for label, pairs in values.items():
         meant = {name_key(old): new for old, new in pairs.items()}

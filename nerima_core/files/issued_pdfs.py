@@ -48,11 +48,11 @@ def register_keeping() -> None:
 
 
 def register(code: str, *, issued_on: Callable[[Any], date | None], numbers_unkept: bool = False) -> None:
-    """Make every print of an issued row of the sheet (printed form) `code` return the PDF archived by `keep`.
+    """Make printing an issued document of the printed form `code` return the PDF archived by `keep`.
 
-    `issued_on(row)` returns the date of issue, or None if the row is not currently issued. An issued row with no
-    archived PDF is rendered again, without page numbers. `numbers_unkept` adds them, for sheets whose rows may be
-    migrated from paper and so never went out in this layout.
+    `issued_on(row)` returns a document's date of issue, or None if it is not currently issued. An issued document with
+    no archived PDF is rendered again, without page numbers. `numbers_unkept` adds them, for forms whose documents may
+    be migrated from paper and so never went out in this layout.
     """
     _ISSUED_ON[code] = issued_on
     output.register_issued_pdf_source(code, partial(_serve, code, numbers_unkept))
@@ -83,10 +83,10 @@ def keep(code: str, row: Any, *, actor: Actor, key: CaseKey | None = None) -> Ke
 
 
 def keep_encrypted(code: str, row: Any, pdf: bytes, *, key: CaseKey, purpose: str, actor: Actor) -> StoredFile | None:
-    """Archive `pdf` encrypted with `key` and return its file, for a row that refers to the file (`register_stored`).
+    """Archive an already rendered `pdf` of the document `row`, encrypted with `key`, and return the stored file.
 
-    `str(row)` is stored unencrypted. `purpose` decides who may download the file, and must have `decrypted_content` as
-    its `opens`.
+    It is for a row that refers to the file itself (see `register_stored`). `str(row)` is stored unencrypted. `purpose`
+    decides who may download the file, and must have `decrypted_content` as its `opens`.
     """
     paper = KeptPaper(sheet=code, row=row.pk, title=str(row)[:_TITLE_LENGTH], key=key).save_as(actor, action=ACTION)
     return _store(paper, pdf, has_substitutes=False, sealed_for=purpose).file
@@ -106,9 +106,10 @@ def kept_key(code: str, row: Any) -> int | None:
 
 
 def keep_again(code: str, row: Any, key: int | None, *, actor: Actor) -> None:
-    """Make an earlier archived PDF the row's current one again, after the row was reverted to what it said then.
+    """Make an earlier archived PDF of the document `row` current again, after its content was reverted.
 
-    `key` is what `kept_key` returned at that time. If that PDF does not exist, a new one is archived.
+    `code` names the printed form. `key` is what `kept_key` returned before the reverted change. If that PDF does not
+    exist, a new one is archived.
     """
     if kept_key(code, row) == key:
         return
@@ -159,7 +160,7 @@ def discard_under(key: CaseKey, *, action: str, actor: Actor, at: datetime) -> l
 
 
 def render_outstanding(**lookup: object) -> None:
-    """Render and archive the outstanding PDFs of issued documents, filtered by `lookup`.
+    """Render and archive the issued documents' PDFs that have no file yet. `lookup` filters the KeptPaper rows.
 
     If one fails, the others are still rendered, and the first error is then raised.
     """
@@ -190,8 +191,9 @@ def _last(code: str, pk: int) -> KeptPaper | None:
 
 
 def _render_if_outstanding(paper: KeptPaper) -> None:
-    """Render and store an outstanding PDF, unless that is done already or its document was withdrawn or
-    issued again.
+    """Render and store an issued document's PDF that is still waiting to be archived.
+
+    Does nothing if that is done already, or if the document was withdrawn or issued again.
     """
     sheet, last = sheets.get(paper.sheet), _last(paper.sheet, paper.row)
     row = sheet.queryset().filter(pk=paper.row).first()

@@ -61,7 +61,7 @@ def only_saves(code: str) -> bool:
 
 
 def effect(code: str) -> Effect:
-    """Return the Effect with which the action was registered."""
+    """Return the action's Effect, which says whether the audit trail records it even if it changes no data."""
     return _ACTIONS[code].effect
 
 

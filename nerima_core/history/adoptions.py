@@ -14,17 +14,20 @@ TABLE = "history_adoption"
 
 
 def digests() -> set[str]:
-    """Return the digests of the audit chain's adopted links: those signed with a wrong key and vouched for later."""
+    """Return the digests of the audit trail entries that were signed with a wrong key and later accepted as genuine."""
     return {digest for values in _adoptions() for digest in values["digests"]}
 
 
 def key_names() -> set[str]:
-    """Return the names of the wrong keys that signed the audit chain's adopted links."""
+    """Return the names of the wrong keys that signed audit trail entries which were later accepted as genuine."""
     return {values["key"] for values in _adoptions()}
 
 
 def _adoptions() -> list[dict[str, Any]]:
-    """Return the stored values of every adoption link that is intact and signed with one of the ward's keys."""
+    """Return the values of each audit trail entry that accepts wrongly signed entries as genuine.
+
+    Such an entry counts only if it is itself intact and signed with one of the municipality's keys.
+    """
     return [
         json.loads(link.content)["values"]
         for link in Link.objects.filter(table=TABLE)

@@ -47,13 +47,13 @@ class Anchor:
 
     @property
     def signed(self) -> str:
-        """The anchor as five lines of text that end with a signature, to be printed, mailed or saved as a file."""
+        """This checkpoint of the audit trail as five lines ending in a signature, to print, mail or save as a file."""
         text = f"履歴の件数: {self.count}\n末尾: {self.head}\n日時: {self.at}\n"
         return f"{text}鍵: {signing.key_name()}\n署名: {signing.sign(text)}\n"
 
     @property
     def printed(self) -> str:
-        """The anchor as one line for a printed sheet's footer; "" for an empty chain.
+        """This checkpoint of the audit trail as one line for a printed footer; "" if the trail is empty.
 
         `is_in_chain` verifies the count and the digest that it shows.
         """
@@ -63,7 +63,7 @@ class Anchor:
 
     @classmethod
     def read(cls, text: str) -> Self:
-        """Parse and verify an anchor from the text that `signed` produced. Raises NotAnAnchor."""
+        """Parse and verify a checkpoint of the audit trail from the text that `signed` produced. Raises NotAnAnchor."""
         lines = [line.partition(": ") for line in text.strip().splitlines()]
         if [name for name, _, _ in lines] != ["履歴の件数", "末尾", "日時", "鍵", "署名"]:
             raise NotAnAnchor

@@ -31,9 +31,9 @@ class State(Protocol):
 
 @dataclass(frozen=True)
 class CallOff:
-    """The cancellation (取りやめ) of an accepted version.
+    """The cancellation (取りやめ) of a register entry's already accepted start, change or end.
 
-    `event` (its start, change or end) was planned for `planned_on`, and was cancelled on `on`.
+    `event` names which of these it was. It was planned for `planned_on`, and was cancelled on `on`.
     """
 
     event: str

@@ -77,9 +77,10 @@ _INSERT = 'INSERT INTO {} ("{}") VALUES ({})'.format(  # noqa: S608
 
 
 def _require_keys(using: Any, *, is_usual: bool) -> None:
-    """Raise WrongKeys if the signing key or the case keys do not match the database.
+    """Raise WrongKeys if the configured keys for signing the audit trail or encrypting cases do not match the database.
 
-    The case keys are checked only once per connection, because that takes a query.
+    `is_usual` skips the check of the signing key. The case keys are checked only once per connection, because that
+    takes a query.
     """
     if not is_usual and (problem := keys.history_key_problem()):
         raise keys.WrongKeys(problem)

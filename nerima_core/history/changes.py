@@ -87,7 +87,7 @@ def entries(
 
 
 def _last_of_each_step(trail: list[Any]) -> list[Any]:
-    """Drop all but the last of consecutive history rows written by one step of a request.
+    """Drop all but the last of consecutive history rows with the same HTTP request, user, action and reason.
 
     The first row always stays.
     """
@@ -132,9 +132,9 @@ def trails_of(rows: Iterable[Any]) -> dict[tuple[type, Any], list[Any]]:
 
 
 def _grouped(found: list[tuple[datetime, int, HistoryEntry]]) -> list[HistoryEntry]:
-    """Merge the history entries into one per request and action, newest first.
+    """Merge the history entries into one per HTTP request and action, newest first.
 
-    Entries without a request stay separate.
+    Entries written outside an HTTP request stay separate.
     """
     main: dict[tuple[str, int], HistoryEntry] = {}
     for *_, entry in found:
@@ -210,9 +210,9 @@ def _first_values(after: Any, names: ValueFormatter) -> list[Change]:
 
 
 def _changes_on_page(row: models.Model, before: Any, after: Any, names: ValueFormatter) -> list[Change]:
-    """Return the changes between two history rows as a page's history shows them.
+    """Return the changed fields between two history rows, for display in a page's history.
 
-    The end of a setting's period is shown as its last day, the way its form has it.
+    A dated setting's stored end date is exclusive, and is shown as the last day in force, as in its edit form.
     """
     old, new = (getattr(state, inclusive_end_dates.STORED, None) for state in (before, after))
     if old == new or isinstance(row, VersionModel):

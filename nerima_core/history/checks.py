@@ -10,7 +10,7 @@ from nerima_core.history import keys
 
 @register(Tags.database)
 def check_keys(databases: Sequence[str] | None = None, **kwargs: Any) -> list[CheckMessage]:
-    """Return warnings about audit links and case keys that were made with unknown keys.
+    """Return warnings if audit trail signatures or cases' encryption keys were made with keys that are not configured.
 
     They are never errors: `migrate` signs nothing, and a restore is rehearsed without the ward's keys.
     """

@@ -21,7 +21,7 @@ from nerima_core.history.write_context import WriteContext
 
 
 class SkippedSave(NamedTuple):
-    """An edit that was not written, and the `lock` that it would have stored."""
+    """A save that was put off because it changed nothing, and the `lock` counter that it would have stored."""
 
     row: models.Model
     lock: int
@@ -41,9 +41,9 @@ _saves: ContextVar[Saves | None] = ContextVar("history_saves", default=None)
 
 @contextmanager
 def watching() -> Iterator[None]:
-    """Enable deferring no-op saves within the block, normally a request.
+    """Within the block, normally one HTTP request, put off saves that change nothing until a real change is saved.
 
-    Saves still deferred at its end are dropped.
+    Saves still put off at its end are dropped, so they stay out of the audit trail.
     """
     with _saves.set(Saves()):
         yield

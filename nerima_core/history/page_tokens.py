@@ -19,7 +19,10 @@ FIELD = "page_token"  # static/js/buffer.js expects a field that ends in "token"
 
 
 class PageView(NamedTuple):
-    """One view of a page, as its page token records it. A form redisplayed with errors counts as the same view."""
+    """One display of a page, as recorded in the signed token that its forms carry.
+
+    A form redisplayed with errors counts as the same display.
+    """
 
     position: int  # the sequence number of the audit chain's last link
     nonce: str
@@ -48,10 +51,10 @@ def submitted_page_view(request: HttpRequest) -> PageView | None:
 
 
 def issue(request: HttpRequest, step: str = "") -> str:
-    """Return the signed page token for the page being rendered, or "" if nobody is signed in.
+    """Return the signed token that a page's forms carry to show when it was rendered; "" if nobody is signed in.
 
-    A token for a `step` has the audit trail's current position even on a page with errors, which shows the current
-    rows.
+    `step` is the URL path of the one action that the token is valid for. Such a token has the audit trail's current
+    position even on a page redisplayed with errors, because that shows the current rows.
     """
     if not hasattr(getattr(request, "user", None), "trail_position"):
         return ""
@@ -60,15 +63,17 @@ def issue(request: HttpRequest, step: str = "") -> str:
 
 
 def keep(request: HttpRequest, opening: PageView) -> None:
-    """Make the response's page tokens carry `opening`, such as the original page view of a form redisplayed with
-    errors.
+    """Make the signed tokens in the response's forms identify the page display `opening`.
+
+    For example, a form redisplayed with errors keeps its original display.
     """
     vars(request)[FIELD] = opening
 
 
 def renew(request: HttpRequest) -> None:
-    """Move the response's page tokens to the audit trail's current position, as the page shows what was saved
-    meanwhile.
+    """Update the signed tokens in the response's forms to the audit trail's current position.
+
+    Use it when the page shows what was saved since it was first opened.
     """
     keep(request, _page_view_of(request)._replace(position=_position(request), request_id=current_request_id()))
 

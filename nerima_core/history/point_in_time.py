@@ -43,9 +43,9 @@ def tables_at(moment: datetime, models: Iterable[type[Model]], *, subject: Track
 
 
 def _last_link(subject: TrackedModel, moment: datetime) -> int:
-    """Return the sequence number of the subject's last link in the audit chain up to `moment`, or 0.
+    """Return the sequence number, in the signed audit trail, of the last write to `subject` up to `moment`, or 0.
 
-    Every row linked before it also existed at that moment, even if a clock was set back in between.
+    Every history row with a lower number also existed at that moment, even if a clock was set back in between.
     """
     entries = type(subject).history.filter(id=subject.pk, history_date__lte=moment)
     links = Link.objects.filter(table=entries.model._meta.db_table, row__in=entries.values("history_id"))

@@ -47,7 +47,7 @@ class ResultCache[T]:
     def __init__(self, ignoring: Collection[str] = (), room: int = 128) -> None:
         """Create a cache of up to `room` results.
 
-        `ignoring` lists untracked tables whose changes cannot affect a result.
+        `ignoring` lists tables without an audit trail whose changes cannot affect a result.
         """
         self._ignoring, self._room = set(ignoring), room
         self._kept: dict[Hashable, _CacheEntry] = {}
@@ -138,7 +138,10 @@ def _sequence(kept: _CacheEntry | None) -> int:
 
 
 def _revalidated(kept: _CacheEntry | None, trail: dict[int, Any]) -> tuple[_CacheEntry | None, Position | None]:
-    """Return the cache entry moved up to the audit trail's end, or None if it is outdated, and that end position."""
+    """Check the cache entry against the audit trail, and return (entry, the trail's latest position).
+
+    The entry is advanced to that position, or is None if the data that it was computed from may have changed.
+    """
     first = _sequence(kept)
     if first not in trail and first and (covering := [one for key, one in trail.items() if 0 < key < first and one]):
         trail[first] = [link for link in covering[0] if link.sequence >= first] or covering[0][:1]

@@ -85,9 +85,9 @@ def verify(
 
 
 def check(links: Sequence[Link]) -> list[Fault]:
-    """Return the faults in the digests and signatures of these audit links, and in the history rows that they record.
+    """Verify these links of the audit trail's hash chain and their history rows, and return the faults.
 
-    The links need not be consecutive.
+    Each link's digest and signature are checked. The links need not be consecutive.
     """
     bad = [link.sequence for link in links if not _digest_matches(link) or not _is_signed(link)]
     return [*(Fault(Link._meta.db_table, sequence, BROKEN) for sequence in bad), *_history_row_faults(links)]
@@ -101,7 +101,10 @@ def _triggers() -> Iterator[Fault]:
 
 
 def _anchored(anchor: Anchor | None) -> Link | None:
-    """Return the link at which the anchor was taken, or None if there is no anchor or the chain lacks that link."""
+    """Return the link of the audit trail's hash chain at which the checkpoint `anchor` was taken.
+
+    Returns None if there is no anchor or the chain lacks that link.
+    """
     return Link.objects.filter(sequence=anchor.count, digest=anchor.head).first() if anchor else None
 
 
@@ -134,7 +137,7 @@ def _is_unbroken_chain(last: Link | None, links: Sequence[Link]) -> bool:
 
 
 def _link_faults(last: Link | None, links: Sequence[Link]) -> Iterator[Fault]:
-    """Check the links one by one, and yield a fault for each that is missing, altered or out of order.
+    """Yield a fault for each link of the audit trail's hash chain that is missing, altered or out of order.
 
     The link after an altered one is not reported as out of order.
     """
@@ -161,7 +164,7 @@ def _is_signed(link: Link) -> bool:
 
 
 def _history_row_faults(links: Sequence[Link]) -> Iterator[Fault]:
-    """Yield a fault for each of these links whose history row was deleted or differs from the link's content."""
+    """Yield a fault for each link of the audit trail's hash chain whose history row was deleted or altered."""
     by_table: dict[str, dict[int, str]] = {}
     for link in links:
         by_table.setdefault(link.table, {})[link.row] = link.content

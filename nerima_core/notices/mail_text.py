@@ -62,8 +62,9 @@ def with_note(text: str, note: str) -> Mailable:
 
 
 def mail_text_of(text: str, url: str) -> str:
-    """Return the wording to mail for a notice: its mailable form, or else a generic sentence naming the
-    page at `url`.
+    """Return the email text for an in-app notice: `text.in_mail` if `text` is a Mailable, else a generic sentence.
+
+    That sentence names the page at `url`, if it is a known one.
     """
     if isinstance(text, Mailable):
         return text.in_mail

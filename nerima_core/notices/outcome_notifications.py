@@ -66,7 +66,10 @@ def _has_happened(outcome: Outcome, row: TrackedModel) -> bool:
 
 
 def _joint_lead(subject: Subject, row: TrackedModel) -> tuple[Subject, TrackedModel] | None:
-    """Return the row's lead row, with its Subject, if this request gave the lead the same status; else None."""
+    """Return (Subject, row) for the related row named by `subject.lead`, if one notification can cover both rows.
+
+    That is so if the current HTTP request gave both the same status. Otherwise return None.
+    """
     if not (subject.lead and (request := current_request_id()) and (lead := getattr(row, subject.lead[0]))):
         return None
     is_joint = lead.history.filter(request_id=request, status=row.serializable_value("status")).exists()
@@ -81,8 +84,9 @@ def _departments(subject: Subject, row: TrackedModel) -> Iterator[Department]:
 
 
 def _requester(subject: Subject, row: TrackedModel) -> list[User]:
-    """Return a list of the user who last made the subject's request on this row, or `[]` if they may not
-    view the row.
+    """Return, in a list, the user who last performed the action `subject.request` on this row.
+
+    The list is empty if there is no such user or they may not view the row.
     """
     if not subject.request:
         return []

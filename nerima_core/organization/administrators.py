@@ -56,7 +56,10 @@ def check_rows(changed: Sequence[User | Assignment]) -> None:
 
 
 def check_terms(after: Sequence[Term]) -> None:
-    """Raise LastAdministrator if replacing all administrators' terms with these would leave a covered day uncovered."""
+    """Raise LastAdministrator if a day from today on would lose its last administrator.
+
+    `after` has the periods of office that would replace those of all administrators.
+    """
     _require_no_new_gap(_terms(_stored_assignments()), after)
 
 

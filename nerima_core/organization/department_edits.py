@@ -14,8 +14,9 @@ CORRECTABLE = {"name", "parent", "valid_from", "valid_to", "is_assembly", "is_me
 
 
 def edit_errors(stored: Department, row: Department) -> dict[str, str]:
-    """Return a dict from field name to error for each edit of a department in use that needs a reorganization
-    (組織改正).
+    """Return a dict from field name to error for each change to a department in use that cannot be made by editing.
+
+    Such a change to its kind, start date or end date needs a reorganization (組織改正).
     """
     changed = changed_fields(stored, row)
     refused = []

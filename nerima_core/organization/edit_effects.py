@@ -77,7 +77,7 @@ def uses_of(row: Model) -> list[str]:
 def on_referring_rows(stored: Model | None, row: Model) -> list[str]:
     """Return the counts of the rows that refer to an edited master row; `[]` if it is new or its meaning is unchanged.
 
-    This is the default `Effects`: rows that chose an item show its current values.
+    This is the default way to describe an edit's effects, because referring rows show the master row's current values.
     """
     if stored and changed_fields(stored, row) - _FIELDS_WITHOUT_EFFECT:
         return uses_of(stored)
@@ -89,7 +89,7 @@ def on_nothing(stored: Model | None, row: Model) -> list[str]:
 
 
 def on_cases(cases: QuerySet, governed_by: Callable[[Any], Q], *, apart_from: Collection[str] = ()) -> Effects:
-    """Return an `Effects` function for a dated setting, which counts the cases that an edit affects.
+    """Return a function that counts the `cases` affected by editing a setting that is valid for a period.
 
     `governed_by` selects the cases in a setting's period. Changes to the fields in `apart_from` affect no case.
     """

@@ -80,8 +80,9 @@ def codes_off() -> frozenset[str]:
 
 @cache
 def names_off(off: frozenset[str]) -> frozenset[str]:
-    """Return the names that are disabled when the features `off` are: those that only they own, and
-    their `also_hides`.
+    """Return the names of the actions, fields and codes that are disabled when the features in `off` are off.
+
+    These are the names that no other feature owns, and those in the features' `also_hides`.
     """
     if not off:
         return frozenset()
@@ -92,10 +93,10 @@ def names_off(off: frozenset[str]) -> frozenset[str]:
 
 
 def is_on(*names: str) -> bool:
-    """Return whether all the named actions, fields or codes are enabled by the municipality's features.
+    """Return whether all the named actions, fields or codes are available, given the product features switched off.
 
-    A name that no feature owns is on, unless it exists only under the former ordinance and the municipality began under
-    the Act.
+    A name that belongs to no feature is available, unless it exists only under the former privacy ordinance and the
+    municipality began under the national Act.
     """
     if not OF_THE_ORDINANCE.isdisjoint(names) and municipality.last_read().began_under_act:
         return False
@@ -120,7 +121,7 @@ def _words() -> re.Pattern[str]:
 
 
 def owners(names: Collection[str]) -> list[Module]:
-    """Return the switched-off features that own or hide any of the `names` that are disabled."""
+    """Return the switched-off features that cause any of the named actions, fields or codes to be disabled."""
     off = names_off(codes_off()).intersection(names)
     unused = [module for module in all_modules().values() if module.code in codes_off()]
     return [module for module in unused if off.intersection([*module.names, *module.also_hides])]

@@ -25,6 +25,9 @@ STAFF_ROLE_CHOICES = [(role.value, localize_lazy(role.label)) for role in Role i
 
 
 class Post(models.TextChoices):
-    """A position that is never assigned directly, but derived from others' assignments (`User.assignments_today`)."""
+    """A position, such as head of the privacy office, that is derived from role assignments and never assigned itself.
+
+    See `User.assignments_today`.
+    """
 
     OFFICE_HEAD = "office_head", "情報公開課長"  # the head of a department in which somebody has Role.OFFICE

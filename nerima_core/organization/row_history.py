@@ -24,8 +24,8 @@ COUNCIL_STEPS = [
 def readable_entries(user: User, row: Model) -> list[changes.HistoryEntry]:
     """Return the row's history entries that `user` may read.
 
-    For a user who may not read all filings, a register version's history begins at its acceptance, and omits the
-    reasons of council steps.
+    For a user who may not read every department's submissions, the history of a version in a register begins at its
+    acceptance, and omits the reasons given for the council's steps.
     """
     entries = changes.entries([row])
     version = row if isinstance(row, VersionModel) else getattr(row, "version", None)

@@ -111,16 +111,20 @@ def line_count(text: str) -> int:
 
 
 class Filler:
-    """Builds the rows of a printed sheet from a layout and a form's values, marking differences from any `baseline`."""
+    """Builds the rows of a printed form from a layout and the form's values.
+
+    If `baseline` has the values of a version to compare with, differences from them are marked.
+    """
 
     def __init__(self, values: Values, layout: Mapping[str, Any], baseline: Values | None = None) -> None:
         self.values, self.layout, self.baseline = values, layout, baseline
         self.wording: Mapping[str, Any] = layout["wording"]
 
     def heading(self) -> dict[str, str]:
-        """Return the template context for the sheet's heading: layout code, form label, title and change note.
+        """Return the template context for the printed form's heading: layout code, form label, title and change note.
 
-        The title ends in 「（案）」 (draft) if the layout says so. `change_note` is the line that names the baseline.
+        The title ends in 「（案）」 (draft) if the layout says so. `change_note` is the line that names the version
+        against which changes are marked.
         """
         title = self.layout["title"] + ("（案）" if self.layout["draft_mark"] else "")
         note = (self.baseline or {}).get("change_note", "")
@@ -149,7 +153,7 @@ class Filler:
         return mark_safe("".join(filled))  # noqa: S308  (escaped part by part)
 
     def changed(self, *keys: str) -> bool:
-        """Return whether the value of any of `keys` differs from the baseline; False without a baseline."""
+        """Return whether the value of any of `keys` differs in the version compared with; False if there is none."""
         return self.baseline is not None and any(
             _comparable(self.values.get(key)) != _comparable(self.baseline.get(key)) for key in keys
         )
@@ -160,12 +164,13 @@ class Filler:
         return PrintedRow(key, self._label(key), "lines", [self.text(key)], long, self.changed(key))
 
     def optional_row(self, key: str) -> PrintedRow | None:
-        """Return a text row for `key`, or None if its value is empty and unchanged from the baseline."""
+        """Return a printed text row for `key`, or None if it is empty and the version compared with does not differ."""
         return self.text_row(key) if self.values.get(key) or self.changed(key) else None
 
     def phrase_row(self, key: str, phrases: Sequence[str], keys: Sequence[str]) -> PrintedRow:
-        """Return a printed row with one line for each of the layout's named `phrases`, whose
-        placeholders are `keys`.
+        """Return a printed row with a line for each of the layout's text templates named in `phrases`, filled in.
+
+        `keys` are the fields that those templates print. They decide whether the row counts as long or changed.
         """
         long = sum(line_count(self._plain(self.values, each)) for each in keys) > LONG_LINES
         lines = [self.fill(self.wording["phrases"][name], box=key) for name in phrases]

@@ -15,10 +15,10 @@ TEXTS = ("form_label", "title", "wording")
 
 
 def localized_seeds(seeds: Sequence[Mapping[str, Any]], ours: Municipality) -> list[dict[str, Any]]:
-    """Return the default layouts with their texts adapted to the municipality `ours`.
+    """Return the default print layouts with their texts adapted to the municipality `ours`.
 
-    A layout whose wording names a `ward` is left unchanged, except that Nerima's are adapted if `ours` has none of its
-    own.
+    A layout that is marked as belonging to one municipality (`ward`) is left unchanged, except that Nerima's are
+    adapted if `ours` has none of its own.
     """
     has_papers = any(seed["wording"].get("ward") == ours.name for seed in seeds)
     taken = {None} if has_papers else {None, MODEL_WARD}
@@ -67,7 +67,10 @@ def replace_unedited_texts(stored: Any, earlier: Sequence[Any], now: Any) -> Any
 
 
 def _replace_in_list_item(item: Any, place: int, earlier: Sequence[Any], now: list[Any]) -> Any:
-    """Update the unedited texts of one list item. An item with a key is matched by it, since it may have been moved."""
+    """Return one item of a list in a print layout, with texts that still equal an `earlier` default set from `now`.
+
+    The item is matched by its index `place`, or by its "key" if it has one, since it may have been moved.
+    """
     if isinstance(item, dict) and "key" in item:
         place = next((at for at, one in enumerate(now) if one.get("key") == item["key"]), len(now))
     return replace_unedited_texts(item, [one[place] for one in earlier], now[place]) if place < len(now) else item

@@ -16,9 +16,10 @@ class _State:
 
 
 def edited_paths(trail: Iterable[Any], system_action: str) -> dict[int, frozenset[Path]]:
-    """Return {layout version id: paths that users changed, added or removed in it or in the versions it continues}.
+    """Return, by version id, the paths in a print layout's data that users changed, added or removed.
 
-    `trail` is the history rows of one layout, oldest first.
+    A version also has the edited paths of the versions before it. `trail` is the history rows of one layout, oldest
+    first.
     """
     states: dict[int, _State] = {}
     for entry in trail:

@@ -40,7 +40,7 @@ def try_sample(layout: Layout) -> SafeString | None:
 
 
 def is_printed(layout: Layout, path: Path, value: object = _PROBE) -> bool:
-    """Return whether the part at `path` affects the output, by rendering the sample with `value` there."""
+    """Return whether the text at `path` in a print layout affects the output, by test-rendering `value` there."""
     return try_sample(layout_parts.with_texts(layout, {path: value})) != try_sample(layout)
 
 
@@ -160,9 +160,9 @@ def _placeholder_error(sheet: Sheet, plain: Layout, path: Path, text: str, known
 
 
 def _is_filled(sheet: Sheet, plain: Layout, path: Path, name: str) -> bool:
-    """Return whether the placeholder `name` is filled in at `path` when the sample is rendered.
+    """Return whether the placeholder `name`, put at `path` in a print layout, gets a value in a sample rendering.
 
-    If the sheet declares no placeholders, the part must also be visible in the sample.
+    If the form (`sheet`) declares no placeholders, the text at `path` must also be visible in the sample.
     """
     shown = try_sample(layout_parts.with_texts(plain, {path: f"{_PROBE}{{{name}}}"}))
     return shown is not None and f"{_PROBE}{{" not in shown and (sheet.placeholders is not None or _PROBE in shown)

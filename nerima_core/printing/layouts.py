@@ -60,7 +60,7 @@ def _end(one: SheetLayout | Seed) -> date:
 
 
 def _split_to_seed_period(layout: SheetLayout, seed: Seed, versions: list[SheetLayout], actor: Actor) -> SheetLayout:
-    """Split `layout` at the boundaries of the seed's period, and return the version that lies inside it.
+    """Split a print layout's validity period at the start and end of the default `seed`; return the version inside.
 
     The split versions are saved, and the new ones are appended to `versions`.
     """
@@ -74,10 +74,10 @@ def _split_to_seed_period(layout: SheetLayout, seed: Seed, versions: list[SheetL
 
 
 def _update_from_seed(layout: SheetLayout, seed: Seed, edited: Collection[Path], actor: Actor) -> list[SheetLayout]:
-    """Merge the seed into `layout`, keeping the `edited` paths, and save it. Return [layout] if it changed, else [].
+    """Update a stored print layout from its shipped default `seed`, keeping the `edited` parts, and save it.
 
-    The result is not validated, so that an error in the office's edits cannot stop an upgrade. The layout's page
-    reports it.
+    Return [layout] if it changed, else []. The result is not validated, so that an error in the office's edits cannot
+    stop an upgrade. The layout's page reports it.
     """
     old = {name: getattr(layout, name) for name in PRINTED}
     new = merged(old, {name: seed[name] for name in PRINTED}, edited)
@@ -94,9 +94,10 @@ def _update_from_seed(layout: SheetLayout, seed: Seed, edited: Collection[Path],
 def reword_layouts(
     actor: Actor, ours: Municipality, earlier: Iterable[Municipality] = (), *, since: date | None = None
 ) -> list[SheetLayout]:
-    """Adapt to `ours` the layout texts that still match the defaults for Nerima or for one of `earlier`.
+    """Reword the print layouts for the municipality `ours`, wherever a text is still an unedited default.
 
-    If `since` is given, earlier dates keep their wording. Return the layouts that changed.
+    The defaults are those for Nerima and for the municipalities in `earlier`. If `since` is given, earlier dates keep
+    their wording. Return the layouts that changed.
     """
     stored = list(SheetLayout.objects.exclude(valid_to__lte=since) if since else SheetLayout.objects.all())
     if not stored:
@@ -118,7 +119,9 @@ def reword_layouts(
 
 
 def _seed_index(layout: SheetLayout, seeds: list[dict[str, Any]]) -> int | None:
-    """Return the index in `seeds` of the default that was in use when `layout` began, or None."""
+    """Return the index in `seeds`, the shipped default layouts, of the one in force on `layout`'s first
+    day, or None.
+    """
     begun = [
         (seed["valid_from"] or date.min, at)
         for at, seed in enumerate(seeds)

@@ -53,9 +53,9 @@ def in_folder(path: Path) -> Iterator[FolderCache]:
 
 
 def render(fragments: Sequence[str], *, title: str, pictures: pdf.Pictures = None) -> bytes:
-    """Return the PDF of HTML fragments for use as part of a packet, from the cache if possible.
+    """Return the PDF of HTML fragments, to be merged into a larger PDF, from the cache if possible.
 
-    It has no date or page numbers, because the packet supplies them.
+    It has no date or page numbers, because the merged PDF supplies them.
     """
     html = pdf.document(fragments, title)
     return _get_or_create(key_of_document(html, pictures), lambda: pdf.render_html(html, pictures))

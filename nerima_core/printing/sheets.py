@@ -38,9 +38,10 @@ __all__ = [
 def render_fragment(
     sheet: Sheet, values: Values, layout: Layout | SheetLayout, baseline: Values | None = None, *, standing: str = ""
 ) -> SafeString:
-    """Render a sheet as HTML for both screen and print, marking what differs from `baseline`.
+    """Render an official form as HTML for both screen and print, marking the values that differ from `baseline`.
 
-    Raises BrokenLayout if the layout's wording has an error.
+    `standing` is a status mark to print on it, such as "not in force". Raises BrokenLayout if the layout's wording has
+    an error.
     """
     if isinstance(layout, SheetLayout):
         request_layouts.note_read(layout)

@@ -184,9 +184,10 @@ def _compare_phrases(new: list[Pair], old: list[Pair], by_item: bool) -> list[Ru
 
 
 def _keys(pairs: list[Pair], other: list[Pair], ignores_order: bool) -> list[_Key]:
-    """Return a (group, phrase) comparison key for each phrase.
+    """Return a (group, phrase) key for matching each phrase of a text against the `other` text in a diff.
 
-    A heading that only one of the texts has is taken as reworded and does not define a group.
+    The group is the phrase's heading and, unless `ignores_order`, its context from `text_structure.owners`. A heading
+    that only one of the texts has is taken as reworded and does not define a group.
     """
     shared = set(text_structure.headings(other))
     found = [heading if heading in shared else ("", "") for heading in text_structure.headings(pairs)]
@@ -232,9 +233,10 @@ def _deleted_at_end(left: list[Pair], comma: str, closing: Run) -> list[Run]:
 
 
 def _replaced(here: list[tuple[bool, Pair]], left: list[Pair], clause: str) -> Iterator[Run]:
-    """Yield the segments for one changed place. `here` has its (only moved, phrase) pairs, `left` the deleted phrases.
+    """Yield the diff segments for one place where two texts differ.
 
-    A long new phrase is compared word by word with the `clause` that it replaces.
+    `here` has the new text's phrases there, each with a flag that is True if it was only moved. `left` has the deleted
+    phrases. A long new phrase is compared word by word with the `clause` that it replaces.
     """
     blocks = [(moved, *_block([pair for _, pair in run])) for moved, run in groupby(here, key=lambda item: item[0])]
     reworded = [text for moved, text, _ in blocks if clause and not moved and len(text) > _CLAUSE_TO_SPLIT]

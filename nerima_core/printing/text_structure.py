@@ -23,12 +23,12 @@ _HEADING = re.compile(r"\n\s*([【＜])$")
 
 
 def normalize_separator(separator: str) -> str:
-    """Return `separator` without the next item's number and without whitespace after a comma."""
+    """Return the text between two list items without the next item's number, such as (2), or spaces after a comma."""
     return _PADDING.sub("", separator)
 
 
 def is_plain_list(pairs: Sequence[Pair]) -> bool:
-    """Return whether the phrases form a flat list of items whose order has no meaning."""
+    """Return whether a text, given as (phrase, separator) pairs, is a flat list whose order has no meaning."""
     items = [(phrase, separator) for phrase, separator in pairs if phrase and not phrase.isdecimal()]
     phrases = [phrase for phrase, _ in items]
     separators = [separator for _, separator in items[:-1]]
@@ -48,7 +48,10 @@ def is_plain_list(pairs: Sequence[Pair]) -> bool:
 
 
 def headings(pairs: Sequence[Pair]) -> list[Group]:
-    """Return the (upper, lower) headings that each phrase is under, such as ＜現行の業務＞ and 【区が送信する項目】."""
+    """Return, for each phrase of a text, the (upper, lower) headings above it: the last ＜…＞ and the last 【…】.
+
+    `pairs` is the text as (phrase, separator after it) pairs.
+    """
     found: list[Group] = []
     upper = ""
     lower = ""
@@ -66,9 +69,11 @@ def headings(pairs: Sequence[Pair]) -> list[Group]:
 
 
 def owners(pairs: Sequence[Pair], other: Sequence[Pair]) -> list[Group]:
-    """Return the group of each phrase: its label, its grammatical subject and the words whose brackets enclose it.
+    """Return what each phrase of a text belongs to: its label, its grammatical subject, and the words before its
+    brackets.
 
-    Words that the `other` text lacks do not define a group, so that rewording them marks nothing else.
+    A text diff uses this to tell a move between groups from a mere reordering. Words that the `other` text lacks do not
+    define a group, so that rewording them marks nothing else as changed.
     """
     here = Counter(phrase for phrase, _ in pairs)
     there = Counter(phrase for phrase, _ in other)
@@ -101,9 +106,10 @@ def _label_words(pairs: Sequence[Pair]) -> Iterator[str]:
 
 
 def _labels(pairs: Sequence[Pair], words: set[str]) -> Iterator[str]:
-    """Yield the label that applies to each phrase, or "".
+    """Yield, for each phrase of a text, the label that it comes under, such as 児童 in 「児童：氏名、住所」, or "".
 
-    A label applies to the end of its sentence, or to the end of its line if its items are on that line.
+    `words` are the phrases that are labels. One lasts until the end of its sentence, or of its line if its items are on
+    that line.
     """
     label = ""
     is_inline = False

@@ -17,9 +17,9 @@ _DIGEST_LENGTH = 12  # short enough to fit `FormBuffer.opening` after the kind p
 
 
 class BufferKind(StrEnum):
-    """The kind of a server-side form buffer, used as the prefix of `FormBuffer.opening`.
+    """The kind of unsaved form input that the server stores, used as the prefix of `FormBuffer.opening`.
 
-    Buffers saved by the browser's script have a number there instead.
+    Input saved by the browser's script has a number there instead.
     """
 
     SHEET = "sheet:"  # a meeting paper (資料) or record (記録票); kept until it is saved or discarded
@@ -42,9 +42,9 @@ def keep(kind: BufferKind, user_id: int, name: str, fields: Mapping[str, object]
 
 
 def find(kind: BufferKind, user_ids: Collection[int], names: Iterable[str]) -> list[RowBuffer]:
-    """Return the users' form buffers with these names, oldest first, skipping any whose encryption key is lost.
+    """Return the users' stored unsaved form input under these names, oldest first.
 
-    The caller checks permission.
+    Input whose encryption key is lost is skipped. The caller checks permission.
     """
     by_opening = {_opening(kind, name): name for name in names}
     found = []

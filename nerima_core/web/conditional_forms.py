@@ -38,7 +38,7 @@ class Group:
 
     @property
     def needs_answer(self) -> bool:
-        """Whether one of the group's fields has an error other than left-over text.
+        """Whether one of the group's fields has an error, other than for text left in a group that no choice reveals.
 
         The group is then shown and its input is accepted, whatever is chosen.
         """
@@ -120,7 +120,7 @@ class ConditionalForm(TwoColumnForm):
         return any(str(number) in field.field.widget.asks.get(str(field.data), "").split() for field in questions)
 
     def is_folded(self, key: str) -> bool:
-        """Return whether the group is rare even after its choice, so that only its heading is shown."""
+        """Return whether the field group `key` is so rarely needed that it starts collapsed even when revealed."""
         return False
 
     @property

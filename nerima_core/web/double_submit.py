@@ -49,7 +49,10 @@ _SET_BY_SCRIPTS = {"csrfmiddlewaretoken", buffering.FIELD}
 
 
 class AlreadyCreated(DomainError):
-    """Raised when the page has already created a row. Submitting the form once more creates another."""
+    """Raised when a form is resubmitted from a page that has already created a row.
+
+    The user can submit once more to create another row on purpose.
+    """
 
     template = (
         "この画面からは、既に「{}」が保存されています。修正する場合は、そのページを開いて編集してください。"

@@ -59,9 +59,9 @@ class ChipFilter(Filter):
 
 
 class ParameterFilter(Filter):
-    """A filter that keeps a released URL parameter working after a column's filter replaced its control.
+    """A list filter without a control of its own, which keeps an earlier release's URL parameter working.
 
-    It is shown as a chip only while it is active.
+    It is shown, as a small label (chip), only while it is active.
     """
 
     def describe(self, value: str) -> str:

@@ -7,9 +7,9 @@ from nerima_core.web.columns import DATE, Column, ColumnKind
 
 
 def last_day_column(model: type[Model]) -> Column:
-    """Return a column that shows a row's last day in force, which is the day before `valid_to`.
+    """Return a list column that shows a row's last day in force, which is the day before `valid_to`.
 
-    Exports and filter conditions keep the released heading and the stored `valid_to`.
+    Exports and filters use the stored `valid_to` instead, and exports keep that field's heading.
     """
     return Column(
         last_day_label(model),

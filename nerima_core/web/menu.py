@@ -48,10 +48,10 @@ class MenuEntry:
 
 
 def in_menu(entries: str, *patterns: URLPattern) -> list[URLPattern]:
-    """Register the URL patterns as belonging to the lists named in `entries`, and return the patterns.
+    """Place the URL patterns under the menu's list pages named in `entries`, and return the patterns.
 
-    `entries` is a space-separated string of actions. On those pages the menu highlights the first that the user may
-    open.
+    `entries` has space-separated route names. On the patterns' pages, the menu highlights the first of them that the
+    user may open.
     """
     for pattern in patterns:
         _ENTRIES_OF[pattern.name or ""].extend(entries.split())
@@ -59,18 +59,20 @@ def in_menu(entries: str, *patterns: URLPattern) -> list[URLPattern]:
 
 
 def entries_of(page: str) -> set[str]:
-    """Return the route name `page` and the actions of the lists that it belongs to, as a set."""
+    """Return the route name `page` and those of the list pages under which the menu places it, as a set."""
     return set(lists_of(page))
 
 
 def lists_of(page: str) -> list[str]:
-    """Return the route name `page`, followed by the lists that it belongs to in the order given to `in_menu`."""
+    """Return the route name `page`, then those of the list pages under which the menu places it, in
+    `in_menu`'s order.
+    """
     get_resolver().url_patterns  # noqa: B018  imports the URLconf, which calls `in_menu`
     return [page, *_ENTRIES_OF.get(page, ())]
 
 
 def routes_of(*lists: str) -> set[str]:
-    """Return the actions of these lists and of all the routes that belong to them."""
+    """Return the route names of these list pages and of all the pages that the menu places under them."""
     return {action for action in RULES if not entries_of(action).isdisjoint(lists)}
 
 

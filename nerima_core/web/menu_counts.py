@@ -41,7 +41,9 @@ def remember(request: HttpRequest, total: int, urls: Iterable[Iterable[str]]) ->
 
 
 def mark_no_task_completed(request: HttpRequest) -> None:
-    """Mark the request as completing no task, so that the menu's count stays, as when an interview saves an answer."""
+    """Mark the HTTP request as completing no task, so that the menu's task count stays, as when it only saves an
+    answer.
+    """
     setattr(request, _KEEPS, True)
 
 
@@ -60,9 +62,9 @@ def known(request: HttpRequest) -> int | None:
 
 
 def store(request: HttpRequest, response: HttpResponse, writes: RequestWrites) -> None:
-    """Write the task count to the response's cookie, if it was just counted or a step has lowered it.
+    """Write the menu's task count to the response's cookie, if it was just counted or this request completed a task.
 
-    A step lowers it only if the audit trail confirms the step's writes.
+    The count is lowered only if the audit trail confirms the request's writes.
     """
     count = getattr(request, _ATTRIBUTE, None)
     if is_step(request, response) and (lowered := _after_step(request, response)) and writes.were_kept():
@@ -86,7 +88,7 @@ def is_step(request: HttpRequest, response: HttpResponse) -> bool:
 
 
 def _after_step(request: HttpRequest, response: HttpResponse) -> _Count | None:
-    """Return the stored count less the task that this step completed, or None if no task matches.
+    """Return the menu's task count less the task that this HTTP request completed, or None if no task matches.
 
     The task is matched by the request's path, or else by the redirect's target.
     """

@@ -30,16 +30,17 @@ IsKnown = Callable[[Any], bool]
 
 
 def step_path(request: HttpRequest, route: Route | None = None) -> str:
-    """Return the path that a form's page token is signed for, or "" if its action does not check the page version.
+    """Return the URL path for which to sign the token that records when a form's page was shown.
 
-    Pass `route` for a form embedded in another page.
+    Return "" if the form's action does not check for changes made since then. Pass `route` for a form embedded in
+    another page.
     """
     is_routed = route or request.resolver_match  # an error page may have none
     return (route or request).path if is_routed and _action(request, route) in VERSION_CHECKED_PARTS else ""
 
 
 def is_required(request: HttpRequest, route: Route | None = None) -> bool:
-    """Return whether the request is a POST whose action checks the page version.
+    """Return whether the request is a POST that must be rejected if its data changed since the page was shown.
 
     Pass `route` for a form embedded in another page.
     """
@@ -80,9 +81,9 @@ def check(
 def guard(request: HttpRequest, get_rows: Callable[[], Iterable[Model]], route: Route | None = None) -> Iterator[None]:
     """Wrap a service call, rolling it back with StalePage if the rows have changed since the page was shown.
 
-    A FactsChanged from the service also becomes StalePage. Nothing is checked unless the action requires it.
-    The check comes last, under the locks that the service took in its own order. It does not see the service's own
-    writes, which get their audit links at the commit.
+    A FactsChanged from the service also becomes StalePage. Only a POST to an action in `VERSION_CHECKED_PARTS` is
+    checked. The check comes last, under the locks that the service took in its own order. It does not see the service's
+    own writes, which enter the audit log at the commit.
     """
     if not is_required(request, route):
         yield

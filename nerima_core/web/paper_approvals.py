@@ -68,7 +68,7 @@ def sent_approval(request: HttpRequest) -> PaperApproval | None:
 
 
 class PaperApprovalMixin(ServiceStep):
-    """A mixin that passes the submitted on-paper approval to the step's service, as `on_paper`."""
+    """A mixin that passes the POSTed details of an approval (決裁) obtained on paper to the service, as `on_paper`."""
 
     def call_service(self, **arguments: object) -> object:
         return super().call_service(on_paper=sent_approval(self.request), **arguments)

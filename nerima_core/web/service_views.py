@@ -73,7 +73,10 @@ class ServiceStep(PageMixin):
         return [self.object]
 
     def get_own_versions(self) -> dict[str, str]:
-        """Return the current values of the page's own version fields, by name. The service checks these too."""
+        """Return the current values of the page's own optimistic locking fields, by name.
+
+        The service checks these too.
+        """
         return {}
 
     @property
@@ -99,7 +102,7 @@ class ServiceStep(PageMixin):
 
     @property
     def subject(self) -> Any:
-        """The row from whose page the user came."""
+        """The model instance whose page this action is opened from and returns to; by default `object`."""
         return self.object
 
     def get_back_url(self) -> str:
@@ -277,7 +280,7 @@ class FormStep(ServiceStep, FormMixin):
         return result
 
     def has_own_lock(self) -> bool:
-        """Return whether the request has its own lock field or a checked page version.
+        """Return whether this POST has optimistic locking of its own: a lock field, or a required page version.
 
         The generic guard against lost updates is skipped in that case.
         """

@@ -15,7 +15,7 @@ from nerima_core.printing.layout_validation import WORDING_ERRORS
 
 @dataclass(frozen=True)
 class Cell:
-    """One row of the official form."""
+    """One labelled row of a register entry's official printed form, for display on a web page."""
 
     row: PrintedRow
 
@@ -50,9 +50,10 @@ class SheetCells:
 
 
 def read_sheet(code: str, version: Model, baseline: Model | None = None) -> SheetCells:
-    """Return a version's sheet as it prints today, marked where it differs from `baseline`.
+    """Return the cells of the official form `code` for a register entry's version, in today's layout.
 
-    The versions must be loaded as the sheet's `values` needs them.
+    Differences from `baseline` are marked. The versions must be loaded with whatever that form's `values` function
+    reads.
     """
     sheet = sheets.get(code)
     layout = sheets.layout_for(sheet, version, today=timezone.localdate())

@@ -38,7 +38,10 @@ def state_conflict_response(request: HttpRequest, refusal: rules.NotPermitted) -
 
 
 def _state_of(row: Model) -> tuple[Model, str]:
-    """Return the row whose state the permission table reads, such as a document's proposal, and that state's label."""
+    """Return the row whose status decides what may be done with `row`, and that status's label ("" if none).
+
+    That is `row` itself or a parent, such as a document's proposal.
+    """
     for parent in getattr(row, "STATUS_PATH", "status").split("__")[:-1]:
         row = getattr(row, parent)
     if hasattr(row, "shown_state"):

@@ -51,7 +51,7 @@ class StrikeOutView(ServiceFormView):
         return self.object if hasattr(self.object, "get_absolute_url") else None
 
     def perform(self, form: BaseForm) -> None:
-        """Strike out the row with the entered reason."""
+        """Delete the row that was registered by mistake, with the entered reason."""
         strike_out(self.object, kind=self.kind, reason=form.cleaned_data["reason"], actor=self.user)
 
     def get_next_url(self, result: None) -> str:

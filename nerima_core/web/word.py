@@ -43,7 +43,7 @@ def word_response(
 
 
 def sheet_word(code: str, row: Any, name: str, *, title: str = "", author: str = "") -> HttpResponse:
-    """Return the row's sheet, as it would print today, as the download `name`.docx.
+    """Render `row` in the official form (様式) `code`, as it would print today, as the download `name`.docx.
 
     The file's date is the form's date, or today for a draft.
     """

@@ -23,7 +23,10 @@ FEW, MANY, MOST_QUERIES = 2, 100, 60
 
 
 def case_page_lines(ward: BenchWard) -> Iterator[Line]:
-    """Yield the query counts of the case page and its preview, with many documents (value) and with few (floor)."""
+    """Yield benchmark lines that compare the query counts for a disclosure request with many documents and with few.
+
+    One line is for the request's page, and one for the preview of its decision notice.
+    """
     few, many = ([statements(call) for call in visit(ward.office, count)] for count in (FEW, MANY))
     for name, *counts in zip(("決定の画面", "決定通知書のプレビュー"), many, few, strict=True):
         yield counted(name, *counts, most=MOST_QUERIES)

@@ -161,8 +161,9 @@ def _start_disposal(ward: rows.BenchWard) -> Job:
 
 @transaction.atomic
 def _add_outdated_files(count: int) -> None:
-    """Add `count` published files across the sections, then change the request counter (窓口) so that they are
-    outdated.
+    """Add `count` published personal data files for the benchmark, and make their published entries outdated.
+
+    This is done by changing the office that takes requests (窓口), which each entry names.
     """
     today = timezone.localdate()
     since = today - timedelta(days=1)

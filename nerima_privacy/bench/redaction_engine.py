@@ -26,7 +26,7 @@ BOXES = [Box(80, top, 240, top + 12) for top in range(100, 700, 60)]
 
 
 def burn_lines(ward: BenchWard) -> Iterator[Line]:
-    """Yield benchmark lines for burning in redactions: time, file size, memory, and the time to check the copy.
+    """Yield benchmark results for painting redactions into a PDF: time, file size, memory, and time to check the copy.
 
     Each page gets ten boxes, and is compared with its original to choose its tone.
     """

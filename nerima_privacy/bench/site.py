@@ -23,7 +23,7 @@ MOST_MEGABYTES = 1000
 
 
 def site_lines(*, is_whole: bool = True) -> Iterator[Line]:
-    """Yield benchmark lines for exporting the public site, each measured once.
+    """Time the export of the public site, once per measurement, and yield the lines of the benchmark's report.
 
     Unless `is_whole`, the activity register (業務登録簿) is unpublished first, which leaves little to print.
     """

@@ -132,7 +132,10 @@ def _reading(found: queries.OpenTasks, limit: int) -> _Reading:
 
 
 def _watched_reading(found: queries.OpenTasks, limit: int) -> _Reading:
-    """Read a source for the office's head, keeping only late or near legal deadlines and pressing legal duties."""
+    """Return the rows that the privacy office's head sees of one task source: only the urgent legal ones.
+
+    These are late or near legal deadlines, and pressing legal duties. At most `limit` tasks are read.
+    """
     source = found.source
     rows = (row_for(source, task, rank) for rank, task in enumerate(found.read(limit)))
     pressing = (row for row in rows if row.tier is Tier.LEGAL or row.is_pressing_duty)

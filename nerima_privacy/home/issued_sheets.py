@@ -51,9 +51,9 @@ _SHEETS = {
 
 
 def register() -> None:
-    """Attach an `Issued` rule to each listed sheet that has none.
+    """Tell each printable form in `_SHEETS` when its document counts as issued, unless it already declares that.
 
-    Call once, after the other apps register their sheets.
+    Call once, after the other apps register their forms (sheets).
     """
     for codes, issued in _SHEETS.items():
         for code in codes:

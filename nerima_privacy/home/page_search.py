@@ -102,7 +102,7 @@ def _key(text: str) -> str:
 
 @lru_cache(maxsize=4096)
 def _keys(label: str, names: tuple[str, ...], lines: tuple[str, ...]) -> tuple[tuple[str, ...], str]:
-    """Return the normalized search keys of a destination's names, and one normalized string of all its text."""
+    """Return the normalized search keys of a searchable page's names, and one normalized string of all its text."""
     keys = tuple(" ".join(understand(_key(name)).phrases) for name in (label, *names))
     return keys, "\n".join([*keys, *map(_key, lines)])
 

@@ -95,7 +95,7 @@ def _fixed(values: Values) -> Callable[[Layout], Values]:
 
 
 def register() -> None:
-    """Attach sample values to each listed sheet that has none.
+    """Give printable forms (sheets) sample values for the template editor's preview, unless they have their own.
 
     Call once, after the other apps register their sheets.
     """

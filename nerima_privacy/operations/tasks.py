@@ -39,9 +39,7 @@ class Problems(TaskSource):
 
 
 class MastersToReview(TaskSource):
-    """Base task source for master data that an earlier release accepted and that an upgrade cannot fix
-    automatically.
-    """
+    """Supplies home page tasks to review master data that an upgrade could not correct automatically. A base class."""
 
     title, order = "見直しが必要なマスタ", 206
     verb, button, announces_arrival = "マスタの内容を見直す", "編集", False
@@ -71,7 +69,7 @@ class AttackKinds(MastersToReview):
 
 @register
 class ItemsWithoutRegister(MastersToReview):
-    """The task source for standard audit items that have no register to be checked against.
+    """Supplies home page tasks for standard audit checklist items that name no register to be pre-checked against.
 
     The office edited these before their register existed, so the upgrade skipped them (`audits.services.items`).
     """

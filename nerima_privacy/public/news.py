@@ -30,7 +30,10 @@ class NewsLine:
 
     @property
     def shown_items(self) -> list[str]:
-        """The changed items to show on this news line, or [] unless every entry has the same changed items."""
+        """The names of the changed items to show on this line of the public news list.
+
+        Empty unless the same items changed in all the register entries that the line covers.
+        """
         first = self.events[0]
         return first.shown_items if all(event.items == first.items for event in self.events) else []
 

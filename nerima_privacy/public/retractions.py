@@ -29,10 +29,10 @@ class Retraction(NamedTuple):
 
 
 def has_retractions() -> Exists:
-    """Return an Exists expression for whether a version's activity has a late cancellation or a strike-out in its
-    history.
+    """Return an Exists expression for whether anything of a version's activity was cancelled late or struck out.
 
-    It spares most pages from reading the audit trail.
+    To strike out is to cancel a registration that was made by mistake. The expression spares most public pages from
+    reading the audit trail.
     """
     return Exists(ActivityVersion.history.filter(activity=OuterRef("activity"), action__in=_ACTIONS))
 

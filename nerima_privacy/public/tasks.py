@@ -88,9 +88,9 @@ class _SiteTask(TaskSource):
 
 
 class _Update(NamedTuple):
-    """The pending changes to the public site.
+    """The changes that have yet to be uploaded to the public site.
 
-    `turn` identifies the round of changes, so that each round is notified.
+    `turn` identifies this round of changes, so that each new round causes a new notification.
     """
 
     turn: str

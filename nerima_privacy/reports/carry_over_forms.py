@@ -38,7 +38,7 @@ class ParsedField(forms.CharField):
 
 
 class FiguresForm(TwoColumnForm):
-    """Base form for a fiscal year's carried-over figures and their source."""
+    """Base form for a fiscal year's totals as counted before the move to this application, and their source."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -54,7 +54,7 @@ class FiguresForm(TwoColumnForm):
 
 
 class RecordCarriedOverForm(FiguresForm):
-    """The form that records the carried-over figures of a new fiscal year (移行値の登録)."""
+    """The form that adds a fiscal year's totals as counted before the move to this application (移行値の登録)."""
 
     fiscal_year = ParsedField(parse_year, label="年度", help_text="例：令和3年度、2021")
 
@@ -79,9 +79,9 @@ class EditCarriedOverForm(FiguresForm):
 
 
 class ReportFiguresForm(EditCarriedOverForm):
-    """The form for the figures that an annual report still lacks.
+    """The form for typing in the totals that an annual report cannot yet count from this application's data.
 
-    `asked` maps each figure's code to the registers' count so far, or None if it is unknown.
+    `asked` maps each total's code to the number that the registers hold so far, or None if it is unknown.
     """
 
     def __init__(self, *args: Any, year: int, asked: Mapping[str, int | None], **kwargs: Any) -> None:
@@ -111,13 +111,16 @@ class DeclareRegistersForm(TwoColumnForm):
 
     @staticmethod
     def of(completions: Completions) -> dict[str, Any]:
-        """Return the form's initial values from the registers' stored completion status."""
+        """Return the form's initial values: for each register, the fiscal year from which its data is complete."""
         years = {name: str(row.from_year or "none") for name, row in completions.declared.items()}
         presumed = dict.fromkeys(completions.presumed, _PRESUMED)
         return {**dict.fromkeys(ReportedRegister.values, "none"), **presumed, **years, "lock": completions.lock}
 
     def arguments(self) -> dict[str, Any]:
-        """Return the keyword arguments for `declare_registers`, omitting registers that stay presumed complete."""
+        """Return the keyword arguments for `declare_registers`.
+
+        It omits registers left as "presumed complete": those in use before completeness could be declared.
+        """
         chosen = {name: self.cleaned_data[name] for name in ReportedRegister.values if name in self.fields}
         years = {name: None if year == "none" else int(year) for name, year in chosen.items() if year != _PRESUMED}
         return {"years": years, "lock": self.cleaned_data["lock"]}

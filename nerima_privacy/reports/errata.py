@@ -22,13 +22,16 @@ def in_effect(report: AnnualReport) -> list[Erratum]:
 
 
 def unpublished(differences: Iterable[Difference], errata: Iterable[Erratum]) -> list[Difference]:
-    """Return the differences that none of the errata states."""
+    """Return the corrections to an annual report, among `differences`, that none of the `errata` states yet."""
     said = [row.difference for row in errata]
     return [one for one in differences if one not in said]
 
 
 def outdated(differences: Sequence[Difference], errata: Iterable[Erratum]) -> list[Erratum]:
-    """Return the errata that were computed from the registers but are not among the current `differences`."""
+    """Return the annual report's computed errata that no longer match a difference from the current registers.
+
+    Errata that were entered by hand are never returned.
+    """
     return [row for row in errata if row.is_computed and row.difference not in differences]
 
 

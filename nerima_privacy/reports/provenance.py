@@ -39,16 +39,17 @@ def register_of(code: str) -> str:
 
 
 def section_of(code: str) -> str:
-    """Return the name of the report section that prints the figure `code`.
+    """Return the name of the annual report's section that prints the figure `code`.
 
-    A feature owns the section under this name.
+    The same name is used to look up whether the section's feature is switched on.
     """
     return "uses" if code in _FROM_SURVEY else str(register_of(code))
 
 
 def mark_in(values: Mapping[str, Any], code: str) -> str:
-    """Return CARRIED_OVER, PROVISIONAL or "" for the figure `code`, from values with the keys of
-    `Provenance.as_data`.
+    """Return the label of the annual report's figure `code`, from values with the keys of `Provenance.as_data`.
+
+    It is CARRIED_OVER for a total from before migration, PROVISIONAL for a count from an incomplete register, or "".
     """
     if code in values.get("carried_over", ()):
         return CARRIED_OVER
@@ -56,18 +57,19 @@ def mark_in(values: Mapping[str, Any], code: str) -> str:
 
 
 def printed_mark(values: Mapping[str, Any], code: str) -> str:
-    """Return the mark to print beside the figure `code`: CARRIED_OVER, PROVISIONAL or "".
+    """Return the label to print beside the annual report's figure `code`, or "".
 
-    The carried-over mark is omitted if the report's values have `is_plain`.
+    CARRIED_OVER marks a total from before the move to this application, and is omitted if the report's values have
+    `is_plain`. PROVISIONAL marks a count from an incomplete register.
     """
     mark = mark_in(values, code)
     return "" if mark == CARRIED_OVER and values.get("is_plain") else mark
 
 
 def detail_mark(values: Mapping[str, Any], code: str) -> str:
-    """Return the mark for the detail table of the figure `code`: PROVISIONAL or "".
+    """Return PROVISIONAL if the annual report's detail table for `code` comes from an incomplete register, else "".
 
-    A table is always computed from the register, so it is never carried over.
+    A table is always computed from the register, so it is never marked as a total from before migration.
     """
     return PROVISIONAL if mark_in(values, code) == PROVISIONAL else ""
 
@@ -81,9 +83,10 @@ def marked(words: str, mark: str) -> str:
 
 @dataclass(frozen=True)
 class Provenance:
-    """The figures of one fiscal year, and where each comes from.
+    """The annual report's figures for one fiscal year, and where each comes from.
 
-    `counted` maps each figure's code to the registers' count, or to None if they have no data.
+    `counted` maps each figure's code to the registers' count, or to None if they have no data. `carried` has the totals
+    entered from before the move to this application, which replace those counts.
     """
 
     counted: Mapping[str, int | None]
@@ -93,9 +96,11 @@ class Provenance:
     trusted: frozenset[str]
 
     def number(self, code: str) -> int | None:
-        """Return the figure to report: the carried-over value, or else the register's count.
+        """Return the figure for the annual report: the total entered from before migration, or else the register's
+        count.
 
-        An empty register that is declared complete gives 0, except for survey sums. None means unknown.
+        An empty register that is declared complete gives 0, except for the sums that come from the yearly survey. None
+        means unknown.
         """
         if code in self.carried:
             return self.carried[code]
@@ -104,25 +109,28 @@ class Provenance:
         return self.counted.get(code)
 
     def mark(self, code: str) -> str:
-        """Return CARRIED_OVER or PROVISIONAL for the figure `code`, or "" if it is final or unknown."""
+        """Return the label that says where the annual report's figure `code` comes from; "" if it is final or unknown.
+
+        CARRIED_OVER is a total entered from before migration, and PROVISIONAL a count from an incomplete register.
+        """
         if code in self.carried:
             return CARRIED_OVER
         return "" if self.counted.get(code) is None or self.is_complete(register_of(code)) else PROVISIONAL
 
     def is_complete(self, register: str) -> bool:
-        """Return whether the register is complete for the year.
+        """Return whether the register holds all of the year's entries, so that its count is final.
 
-        If its total is carried over, its own count must equal that total. Otherwise it must be declared or trusted to
-        be complete.
+        If a total from before migration was entered, the count must equal it. Otherwise the register must be declared
+        or presumed complete.
         """
         if register in self.carried:
             return not self.differs(register)
         return register in self.declared | self.trusted
 
     def differs(self, code: str) -> bool:
-        """Return whether the figure is carried over and differs from the register's count.
+        """Return whether a total from before migration was entered for `code` and differs from the register's count.
 
-        Its details are then not shown.
+        The annual report then does not show that figure's details.
         """
         return code in self.carried and self.carried[code] != (self.counted.get(code) or 0)
 
@@ -132,8 +140,9 @@ class Provenance:
         return [code for code in self.counted if self.mark(code) == PROVISIONAL]
 
     def as_data(self) -> dict[str, Any]:
-        """Return the carried-over figures, their source and the provisional codes as plain data,
-        omitting empty keys.
+        """Return as plain data the totals from before the move to this application, their source, and `provisional`.
+
+        Keys with an empty value are omitted.
         """
         values = (dict(self.carried), self.source, self.provisional)
         return {key: value for key, value in zip(MARK_KEYS, values, strict=True) if value}
@@ -143,7 +152,10 @@ class Provenance:
 
 
 class Declarations:
-    """The office's carried-over figures and register completion declarations for all years, read in two queries."""
+    """The totals entered from before migration, and the years from which each register is declared complete.
+
+    The annual report uses them. They are read for all years in two queries.
+    """
 
     def __init__(self) -> None:
         self.carried = {row.fiscal_year: row for row in CarriedOverYear.objects.all()}

@@ -28,10 +28,10 @@ def _differing_reports(day: date) -> Iterator[AnnualReport]:
 
 
 def _years_from(column: str, written: QuerySet) -> Q:
-    """Return a filter for the reports that the `written` history rows may affect: from the earliest year in `column`
-    on.
+    """Return a filter for the annual reports that the changes in the history rows `written` may affect.
 
-    Later years are included because a request's appeals count in them.
+    These are the reports from the earliest fiscal year in `column` on. Later years are included because a disclosure
+    request's appeals count in them.
     """
     first = with_earlier_states(written).aggregate(first=Min(column))["first"]
     if first is None:  # its parent was struck out, which the parent's own table shows
@@ -40,9 +40,10 @@ def _years_from(column: str, written: QuerySet) -> Q:
 
 
 def _years_of_periods(written: QuerySet) -> Q:
-    """Return a filter for the reports from the earliest fiscal year in which the `written` rows moved a validity date.
+    """Return a filter for the annual reports that a changed `valid_from` or `valid_to` in `written` may affect.
 
-    Most writes end an old version today or later, which changes no past year's totals.
+    `written` are history rows. The filter starts at the fiscal year of the earliest old or new date. Most writes end an
+    old version today or later, which changes no past year's totals.
     """
     new_states = set(written.values_list("pk", flat=True))
     states = with_earlier_states(written).order_by("pk")

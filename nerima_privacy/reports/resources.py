@@ -61,7 +61,10 @@ def _figure(code: str, *also: str, note: str = "", released: str = "") -> Column
 
 
 class CarriedOverResource(RegisterResource):
-    """The import and export resource for carried-over figures (移行値の表), keyed by fiscal year."""
+    """Imports and exports the yearly totals that were counted before this system was introduced (移行値の表).
+
+    There is one row per fiscal year.
+    """
 
     fiscal_year = Column(
         "fiscal_year",
@@ -141,7 +144,9 @@ class CarriedOverResource(RegisterResource):
         return carried_over_errors(row, self.today)
 
     def check_together(self) -> None:
-        """Add a remark to each new or changed year whose report is already issued, and so will not change."""
+        """Warn on each imported row that adds or changes a year whose annual report is issued, and so
+        will not change.
+        """
         for draft in self.drafts:
             if (draft.is_new or draft.changes) and draft.target("fiscal_year") in self.issued:
                 draft.remarks.append(Remark(YEAR, ISSUED))

@@ -96,10 +96,11 @@ class Preparation:
         )
 
     def _registers(self) -> Step | None:
-        """Return the optional step for declaring the provisional registers complete, or None if there are none.
+        """Return the optional step for declaring that registers lack no entries, or None if none needs that.
 
-        Incidents are left out, because publishing their table (表6) completes them. So are registers with a
-        carried-over total, which a declaration does not override.
+        Until then, the annual report marks their counts as provisional (未確定). Incidents are left out, because
+        publishing their table (表6) completes them. So are registers with a hand-entered total (移行値), which a
+        declaration does not override.
         """
         provenance, year = self.facts.provenance, self.facts.year
         codes = (code for code in self.sheet.get("provisional", ()) if features.is_on(section_of(code)))

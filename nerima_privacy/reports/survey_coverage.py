@@ -10,8 +10,9 @@ SUMS = {"out_of_purpose_persons": "目的外利用", "provision_persons": "外�
 
 
 def coverage(facts: Facts) -> dict[str, str]:
-    """Return two phrases: `sums` names the figures summed from the survey, and `share` says how many departments
-    answered.
+    """Return two phrases on how far the yearly survey of departments covers the annual report's totals.
+
+    `sums` names the counts of persons that are summed from the survey, and `share` says how many departments answered.
     """
     provenance = facts.provenance
     summed = [code for code in SUMS if code not in provenance.carried and provenance.number(code) is not None]
@@ -22,14 +23,18 @@ def coverage(facts: Facts) -> dict[str, str]:
 
 
 def gap_values(facts: Facts) -> dict[str, dict[str, str]]:
-    """Return the survey coverage to store in the report's values, or {} unless the report prints an incomplete sum."""
+    """Return {KEY: `coverage(facts)`} if the annual report prints a total from an incomplete survey, else {}.
+
+    The result is stored in the report's values.
+    """
     found = coverage(facts)
     return {KEY: found} if found["sums"] and not facts.persons.is_complete else {}
 
 
 def note(gap: Mapping[str, str] | None) -> str:
-    """Return the footnote that says that the survey's sums omit departments that did not answer, or ""
-    without a `gap`.
+    """Return the annual report's footnote that its counts of persons omit departments that did not answer.
+
+    `gap` is a result of `coverage`. Without it, return "".
     """
     if not gap:
         return ""

@@ -30,10 +30,10 @@ def paths(folder: Path) -> dict[str, Path]:
 
 
 def read(folder: Path, database: dict[str, Any], url: str) -> tuple[dict[str, str], set[str]]:
-    """Return the keys by setting name, and the names whose file is missing. Create the files for an unused database.
+    """Read the secret keys from their files, and return (keys by setting name, names whose file is missing).
 
-    A key that stays missing gets a temporary value for this process, so that commands can still read. `history.keys`
-    then refuses to write.
+    Missing files are created if the database is unused, or if only SECRET_KEY is missing. A key that stays missing gets
+    a temporary value for this process, so that commands can still read. `history.keys` then refuses to write.
     """
     files = paths(folder)
     missing = {name for name, path in files.items() if not path.exists()}

@@ -15,9 +15,9 @@ from registry.activities.models import ActivityVersion
 
 @register
 class WorksOfAbolished(LeftoverRowsRule):
-    """Consistency rule that finds ongoing assessed works (事務) linked to an abolished activity.
+    """A rule that finds ongoing work (事務) under a privacy impact assessment whose linked activity is abolished.
 
-    To resolve it, a department links another activity, or the office ends the work.
+    To resolve it, a department links another registered activity (業務), or the privacy office ends the work.
     """
 
     code, noun, model = "abolished-assessment", "特定個人情報保護評価", AssessedWork

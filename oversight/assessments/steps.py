@@ -38,9 +38,9 @@ GO_ON = "go_on"  # query parameter: after saving, open the next step's form
 
 @dataclass(frozen=True)
 class AssessmentProgress:
-    """Builds the steps that show the assessment progress of one assessed work (事務) as of today.
+    """Builds the checklist for one work's (事務) My Number privacy impact assessment (特定個人情報保護評価).
 
-    `may` contains the actions that the user may do on the work.
+    It is as of `today`. `may` contains the actions that the user may do on the work.
     """
 
     standing: Standing
@@ -48,7 +48,10 @@ class AssessmentProgress:
     today: date
 
     def steps(self) -> list[Step]:
-        """Return the work's steps: its figures, the running, due or last assessment, and then its other duties."""
+        """Return the work's (事務) checklist: enter its head counts, the running, due or last assessment, other duties.
+
+        The counts are of data subjects and of the staff who handle their data.
+        """
         standing, ended_on = self.standing, self.standing.work.ended_on
         if ended_on is not None and ended_on <= self.today:
             return [Step("事務の終了", done=True, note=format_date(ended_on)), *map(self._point, standing.points)]
@@ -85,7 +88,7 @@ class AssessmentProgress:
         return [Step(_JUDGEMENT, note="人数の入力後に、評価の種類と以後の手順が決まります。")]
 
     def _coming(self, due: Point) -> list[Step]:
-        """Return a preview of the steps of an assessment that is due but has not started."""
+        """Return a preview of the steps of a privacy impact assessment that is due but has not started."""
         level, newest = self.standing.threshold.level, self.standing.newest
         if due.kind == PointKind.CORRECT and newest:
             row = Assessment(level=newest.level, occasion=Occasion.CORRECTION)
@@ -170,9 +173,9 @@ class AssessmentProgress:
         )
 
     def _point(self, point: Point, title: str = "") -> Step:
-        """Return the step for a pending duty.
+        """Return the checklist step for one outstanding duty of a work's privacy impact assessment.
 
-        Unless `title` is given, one that is not urgent yet is shown as optional.
+        Unless `title` is given, a duty that is not urgent yet is shown as optional.
         """
         links = [StepLink("該当する事故", "#accidents")] if point.kind == PointKind.ACCIDENT else []
         button = self._button(point.action)
@@ -188,9 +191,10 @@ class AssessmentProgress:
         )
 
     def _start(self, point: Point, button: Button) -> Button | None:
-        """Return the button that starts an assessment, with its occasion preselected.
+        """Return the button that starts a privacy impact assessment, with the reason for assessing preselected.
 
-        Return None while the work's figures are missing, except for a correction, which does not need them.
+        Return None while the counts of data subjects and of staff handling the data are missing, except for correcting
+        an assessment report, which does not need them.
         """
         if point.kind == PointKind.CORRECT:
             return Button("修正を開始", f"{button.url}?occasion={Occasion.CORRECTION}")

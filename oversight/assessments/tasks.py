@@ -33,7 +33,8 @@ _OWED_AT_ONCE = {PointKind.ASSESS, PointKind.CORRECT, PointKind.ACCIDENT, PointK
 
 @register
 class Assessments(TaskSource):
-    """Tasks for assessed works whose assessment is running, overdue, due soon or required now.
+    """Tasks for work using My Number data whose privacy impact assessment is running, overdue, due soon or required
+    now.
 
     The calendar shows all their deadlines, including later ones.
     """
@@ -116,8 +117,9 @@ class Assessments(TaskSource):
 
 
 def _papers_due_on(row: Standing, step: Step | None) -> date | None:
-    """Return the meeting's deadline for papers (資料の期限) if the next step is to put the review on an agenda; else
-    None.
+    """Return the council's deadline for papers (資料の期限) if an assessment's review must next be put on an agenda.
+
+    Returns None otherwise.
     """
     if step is None or step.code != "review_assessment" or row.running is None or row.running.review_day:
         return None
@@ -125,9 +127,10 @@ def _papers_due_on(row: Standing, step: Step | None) -> date | None:
 
 
 def _outstanding_since(standing: Standing) -> date | None:
-    """Return the date since which the work's most urgent duty has been outstanding, or None.
+    """Return the date since which the most urgent duty of a privacy impact assessment has been outstanding, or None.
 
-    A running assessment's step counts from the previous step, and a first assessment from the work's registration.
+    A step of a running assessment counts from the previous step, and a first assessment from the day on which the work
+    to assess was registered.
     """
     point = standing.points[0]
     running = standing.running
@@ -181,7 +184,7 @@ def _why_outdated(row: Assessment) -> str:
 
 @register
 class WorksWithoutActivity(TaskSource):
-    """Tasks for assessed works that have no linked activity registration (業務登録).
+    """Tasks for work under a privacy impact assessment that is not linked to a registered activity (業務登録).
 
     An assessment does not replace that registration. An assessment taken over from paper records creates no task.
     """

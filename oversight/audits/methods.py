@@ -8,7 +8,7 @@ from oversight.audits.models import Audit, AuditKind, Auditor
 
 
 def is_method_contradicted(audit: Audit, team: Sequence[Auditor]) -> bool:
-    """Return whether the audit has auditors, but none from the body that its method names."""
+    """Return whether the audit has auditors, but none from the unit that its recorded method (方法) says audits."""
     return bool(team) and not any(_fits(audit.kind, auditor.department) for auditor in team)
 
 

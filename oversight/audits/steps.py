@@ -145,9 +145,10 @@ class AuditProgress:
         return Step(title, note=note, links=[StepLink("指摘事項", "#findings")], button=button, due=due)
 
     def _is_audited(self) -> bool:
-        """Return whether the user acts as the audited department, that is, may not confirm improvements.
+        """Return whether the user should get the audited department's steps, as one who may not confirm its
+        improvements.
 
-        The office may also report for a department, but that is not the office's next step.
+        The privacy office may also report improvements for a department, but that is not the office's next step.
         """
         return "confirm_improvement" not in self.may
 

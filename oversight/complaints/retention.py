@@ -21,7 +21,7 @@ CODE = "complaint"
 
 
 def register_complaints() -> None:
-    """Register complaints as a kind of document for disposal. Called once at startup."""
+    """Register complaints as records to be erased after their retention period. Called once at startup."""
     kinds.register(kinds.Kind(code=CODE, label="苦情", model=Complaint, finished=_finished, erase=_erase))
     pre_save.connect(_check_extension, sender=DisposalItem)
 

@@ -153,9 +153,9 @@ class AttendanceResource(RegisterResource):
         return plain(row["職員番号"])[:60]
 
     def settle(self, draft: Draft) -> None:
-        """Queue the row's attendance for saving, or add a remark that says why it is skipped.
+        """Queue an imported row's training attendance for saving, or add a remark that says why it is skipped.
 
-        Errors are stored in `draft.life`.
+        Errors are stored in `draft.life`, as a dict from field name to messages.
         """
         draft.remarks = [one for one in draft.remarks if not _TIME.fullmatch(one.facts.get("unused", ""))]
         try:

@@ -65,7 +65,10 @@ def _reassign(row: Designation, successor: Department | None, *, on: date, actor
 
 
 def restore_roster(successors: Mapping[int, set[int]], on: date, write: WriteContext) -> None:
-    """Merge each designation with its continuation again, after a reorganization is cancelled."""
+    """Rejoin the entries of the staff roster that a reorganization split at `on`, after it is cancelled.
+
+    Each entry in a successor department is marked removed, and the entry that it continued gets its end date.
+    """
     carried = Designation.objects.filter(continues__department__in=list(successors), valid_from__gte=on)
     rows: list[Designation] = []
     for later in carried.select_related("continues").order_by("pk"):
@@ -110,7 +113,7 @@ class RosterFollower:
         return {number: names[number_key(number)] for number in numbers if number_key(number) in names}
 
     def preview(self, moves: Sequence[Move], on: date) -> Sequence[str]:
-        """Return a sentence for each designation that the moves would end."""
+        """Return a sentence for each roster entry that would end because its person moves to another department."""
         return [
             f"{row}：{format_date(on)}に{f'{row.department.name}の' if row.department else ''}指定を解除します。"
             + (f"{'、'.join(one.name for one in targets)}の名簿に加えます。" if targets else "")
@@ -130,7 +133,7 @@ class RosterFollower:
         return {"ended": list(ends.items()), "begun": [row.pk for row in begun]}
 
     def cancel(self, saved: Any, on: date, write: WriteContext) -> None:
-        """Undo `save`, given the data that it returned. An end date that somebody has changed since is kept."""
+        """Undo the roster changes of `save`, given the data that it returned. An end date edited since then is kept."""
         ends = dict(saved["ended"])
         rows = list(Designation.objects.select_for_update().filter(pk__in=[*ends, *saved["begun"]]))
         for row in rows:
@@ -143,7 +146,7 @@ class RosterFollower:
 
 
 def _ending_designations(moves: Sequence[Move], on: date) -> Iterator[tuple[Designation, list[Department]]]:
-    """Yield each designation that the moves end, with the departments in which it continues."""
+    """Yield each staff roster entry that ends because its person moves, with the departments in which it continues."""
     by_number = {number_key(move.number): move for move in moves}
     ties = list(Succession.objects.filter(on__lte=on).values_list("before_id", "after_id"))
     rows = list(Designation.objects.lasting(on).exclude(number="").select_related("department"))

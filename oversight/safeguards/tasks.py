@@ -29,7 +29,7 @@ _VERBS = {"指定": "マイナンバーを扱う職員を名簿に登録する",
 
 @register
 class SelfChecks(TaskSource):
-    """The to-do items for self-checks that need to be answered or approved."""
+    """The to-do items for departments' security self-checks (自己点検) that need to be answered or approved."""
 
     code, title, order = "self_checks", "自己点検", 106
     verb = "自己点検を承認する"
@@ -48,8 +48,9 @@ class SelfChecks(TaskSource):
 
 @register
 class Remedies(TaskSource):
-    """The to-do items for unmet (否) self-check answers, which the department must remedy and the office
-    then confirm.
+    """The to-do items for each "no" (否) in a department's security self-check.
+
+    The department must remedy it, and the privacy office must then confirm that.
     """
 
     code, title, order = "self_check_remedies", "自己点検の改善事項", 107
@@ -208,7 +209,10 @@ class _Owed(NamedTuple):
 
 @register
 class OwedDuties(TaskSource):
-    """The to-do items for the user's own sections: handlers to designate, staff to train and logs to review."""
+    """The security to-do items of the user's own sections (課).
+
+    They are to designate the staff who handle the data, to have staff trained, and to review logs.
+    """
 
     code, title, order = "safeguards", "安全管理措置", 105
     actions, roles, counted_in = ("safeguard_department",), SECTION_STAFF, _BOARD

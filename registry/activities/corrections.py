@@ -80,11 +80,10 @@ class Activities(CustomFieldRegister):
         return ActivityVersion.objects.filter(activity__in=activities)
 
     def adapt(self, taken: dict[str, Any], before: Any, version: Any, new: Content) -> dict[str, Any]:
-        """Return the values that `version` takes over, adjusting the responsible person (責任者) if its department
-        changed.
+        """Return the values (`taken`) that an activity's later `version` inherits from a change dated before it.
 
-        After a reorganization that title becomes the successor department's. After a transfer the version keeps its
-        own.
+        The responsible person's job title (責任者) is adjusted. If the version began with a reorganization, the title
+        becomes the successor department's. If it began with a transfer (移管), the version keeps its own.
         """
         if not version.moved:
             return taken
@@ -101,9 +100,10 @@ class Activities(CustomFieldRegister):
             )
 
     def move(self, plan: Plan, on: date, write: WriteContext) -> None:
-        """Move a planned start or end to the day `on`.
+        """Move an activity's (業務) scheduled start or end to the day `on`.
 
-        A start that passes a reorganization or a transfer is assigned to the department responsible on its new day.
+        If a start moves across a reorganization or a transfer (移管), the version goes to the department responsible on
+        its new day.
         """
         version, line, (first, last) = plan.version, self.line(plan.version), sorted([plan.day, on])
         passed = [one for one in line if one.moved and first <= one.valid_from <= last and not plan.is_end]
@@ -127,10 +127,10 @@ class Activities(CustomFieldRegister):
         return last
 
     def before_new_start(self, version: Any, on: date) -> None:
-        """Prepare the version, in memory, for starting on `on`.
+        """Adjust an activity's version, in memory, before its effective date is corrected to `on`.
 
         A change that began on the day of a transfer or reorganization reverts to the previous department if it starts
-        earlier. Raises ValidationError if a file that was filed with it would start before `on`.
+        earlier. Raises ValidationError if a personal information file that was filed with it would start before `on`.
         """
         before, old = version.replaces, version.valid_from
         if file := version.companions.filter(valid_from__lt=on).first():
@@ -144,9 +144,11 @@ class Activities(CustomFieldRegister):
             version.department = before.department
 
     def before_new_end(self, last: Any, on: date, write: WriteContext) -> Any:
-        """Drop the department moves dated `on` or later, and return the version that the corrected abolition ends.
+        """Before an activity's abolition date is corrected to `on`, withdraw its changes of department from that day
+        on.
 
-        Raises ValidationError if one of them is a completed transfer, which has already moved other rows.
+        Return the version that the abolition then ends. Raises ValidationError if one of those changes is a completed
+        transfer (移管), which has already moved other rows.
         """
         completed = ActivityTransfer.objects.standing().filter(activity=last.activity_id).exclude(completed_on=None)
         while last.moved and on <= last.valid_from:
@@ -157,8 +159,9 @@ class Activities(CustomFieldRegister):
         return last
 
     def reassign_reopened_change(self, change: Any, write: WriteContext) -> None:
-        """Give a reopened change back to the department that submitted it, or to the activity's current one if it has
-        moved.
+        """Give an activity's reopened change back to the department that submitted it.
+
+        If that department is no longer responsible for the activity, the current one gets it.
         """
         rows = change.history.filter(status=change.status).exclude(action__in=[write.action, CARRY])
         before = rows.order_by("-history_id").first() or change
@@ -178,7 +181,9 @@ ACTIVITIES = Activities()
 
 
 def transfers_in_the_way(version: ActivityVersion) -> Iterator[Effect]:
-    """Yield an Effect that blocks undoing an activity's first registration, if the activity has a transfer."""
+    """Yield the reason that blocks undoing an activity's first registration, if it has since been
+    transferred (移管).
+    """
     if version.is_first and version.activity.transfers.filter(is_undone=False).exists():
         yield Effect("この後に移管が登録されています。先に移管を取り消してください。")
 

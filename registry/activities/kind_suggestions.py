@@ -31,7 +31,7 @@ def kinds_in(items: str) -> list[ItemKind]:
 
 
 def suggestion_note(items: str, ticked: Collection[str]) -> str:
-    """Return a sentence that suggests the item kinds found in `items` but not ticked; "" if there are none."""
+    """Return a sentence suggesting the categories of personal data that `items` mentions but `ticked` lacks, or ""."""
     names = [kind.short for kind in kinds_in(items) if kind not in ticked]
     if not names:
         return ""

@@ -21,10 +21,12 @@ copies_logger = logging.getLogger("registry.copies.middleware")
 
 
 class RegistryMiddleware(Middleware):
-    """Middleware that completes due transfers and department splits, and queues due entry updates, before a staff page.
+    """Middleware that carries out scheduled register changes that are due, before it serves a staff page.
 
-    It writes on a GET too, so that these take effect on their day without a worker. Whether anything is due is loaded
-    with the user, and costs no extra query. If a write fails or the database is read-only, the page is served anyway.
+    It completes transfers of activities between departments and splits of departments, and queues bulk updates of
+    register entries. It writes on a GET too, so that these take effect on their day without a worker. Whether anything
+    is due is loaded with the user, and costs no extra query. If a write fails or the database is read-only, the page is
+    served anyway.
     """
 
     # (today, the due day) of the last attempt, so that work that is rejected is tried only once a day.
@@ -63,7 +65,10 @@ class RegistryMiddleware(Middleware):
             transfers_logger.exception("due transfers could not be completed")
 
     def _queue_updates(self, request: SignedInRequest, today: date) -> None:
-        """Queue the entry updates (一括反映) that are due. If that fails, the worker's periodic job does it later."""
+        """Queue the scheduled bulk updates of register entries (一括反映) that are due.
+
+        If that fails, the worker's periodic job does it later.
+        """
         due = getattr(request.user, "next_update_on", None) or date.max
         if due > today:
             return

@@ -5,11 +5,11 @@ from dataclasses import dataclass
 
 @dataclass(frozen=True)
 class EntryField:
-    """A field of an activity or a file, with the cell that prints it and the question that prompts for it.
+    """A field of an activity or a personal data file, with where it is printed and which form question asks for it.
 
     A custom field needs no such object, because its name is also its cell and its question.
 
-    cell      the key of the printed row; empty if the sheet does not print the field
+    cell      the key of the printed row; empty if the printed form does not have the field
     question  the key in fixtures/filing.toml; empty if a step of the procedure sets the field
     """
 

@@ -36,7 +36,7 @@ def _changed_values(form: forms.BaseForm, version: Version, blocks: Sequence[Blo
 
 
 class CellEditor:
-    """Reduces a version's full edit form to the fields of one cell's question."""
+    """Reduces the edit form of an activity or personal data file to the fields behind one cell of its printed form."""
 
     def __init__(self, form: ProjectModelForm, version: Version, question: Question, user: User) -> None:
         self.form = form

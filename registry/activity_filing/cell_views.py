@@ -44,7 +44,7 @@ class EntryCellView(VersionView, CellView[Version]):
         return cell_forms.CellEditor(form, self.object, asked, self.user)
 
     def has_own_lock(self) -> bool:
-        """Return False, because the version's `lock` cannot protect a single cell.
+        """Return False, because the version's `lock` (its count of saves) cannot detect a conflict in a single cell.
 
         A draft's lock counts the saves of all cells, and that of a version in force counts none.
         """
@@ -76,8 +76,9 @@ class EditCellView(EntryCellView):
         _warn_of_separate_drafts(self, [self.object, *followed])
 
     def get_next_url(self, result: None) -> str:
-        """Return the URL back to the sheet, or first that of a file's open questions if the answer has called for a
-        file.
+        """Return the URL back to the sheet, or that of a draft personal file's unanswered questions.
+
+        The latter applies only after the answer on how the activity keeps its data, which may have drafted a file.
         """
         if self.key != "keeping":
             return self.get_back_url()

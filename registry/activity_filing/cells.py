@@ -41,9 +41,9 @@ from registry.filing.states import FilingStatus
 
 
 def questions_of(version: Version) -> dict[str, Question]:
-    """Return the questions that apply to the version, by the key of their cell.
+    """Return the questions that fill in an activity's or file's form, keyed by the printed cell for each answer.
 
-    A question whose answer is not printed is listed under its own key.
+    Only those that apply to `version` are included. A question whose answer is not printed is listed under its own key.
     """
     declared = kind_of(version).fields
     found = {question.key: question for question in custom_questions(version)}
@@ -218,7 +218,10 @@ class AnswerSheet(FilingSheet):
         return InlineField(fields[0], "file_register/_followers.html", asked)
 
     def _read_sheet(self) -> SheetCells:
-        """Return the cells of the sheet as it will print once it is registered with its files."""
+        """Return the cells of an activity's or file's form as it will print once registered.
+
+        An activity's form already shows the personal data files that are submitted with it as existing.
+        """
         version = self.version
         baseline = self.replaced
         code = file_sheets.CODE
@@ -237,9 +240,10 @@ class AnswerSheet(FilingSheet):
 
 
 def _cell_text(version: Version, key: str, question: Question) -> str:
-    """Return the text of the cell `key`, for comparing two versions.
+    """Return the text of the cell `key` on an activity's or file's form, for comparing two versions.
 
-    One answer fills both cells of a file's kind (種別), so for these the cell's own value is returned.
+    That is the answer to its question. One answer fills both cells for a file's kind (種別), so for these the cell's
+    own value is returned.
     """
     if isinstance(version, PersonalFileVersion) and question.key == "keeping":
         for field in kind_of(version).fields:

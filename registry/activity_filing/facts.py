@@ -70,10 +70,10 @@ def is_same(one: object, other: object) -> bool:
 
 
 def values_to_carry_over(version: Version, before: Mapping[str, Any], after: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the new values of the facts that changed from `before` to `after` and still have the old value in
-    `version`.
+    """Return the values to copy to `version` after a related activity or file changed from `before` to `after`.
 
-    The keys are the version's own field names.
+    Only shared fields in which `version` still has the old value are included. The keys are the version's own field
+    names.
     """
     held = shared_facts_of(version)
     changed = [name for name in held if is_same(held[name], before[name]) and not is_same(before[name], after[name])]

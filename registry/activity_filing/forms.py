@@ -218,9 +218,10 @@ def unstorable_fields(form: forms.BaseForm) -> list[forms.BoundField]:
 
 
 def restore(form: forms.BaseForm, unread: Mapping[str, object]) -> None:
-    """Set the form's initial values to the input that could not be saved when the page was paused.
+    """Set the form's initial values to `unread`, the input that could not be stored when the user saved a half-done
+    page.
 
-    A paused "none" (なし), "no" or blank does not replace a value that the draft has gained since.
+    A "none" (なし), "no" or blank in that input does not replace a value that the draft has gained since.
     """
     for name in form.fields:
         key = form.add_prefix(name)

@@ -26,9 +26,9 @@ def _by_editor(drafts: Iterable[Version]) -> dict[str, Version]:
 
 
 def unsaved_text(user: User, drafts: list[Version]) -> legacy_buffers.UnsavedText | None:
-    """Return the input that `user` left unsaved for `drafts` in an earlier release's editor, or None.
+    """Return the input that `user` left unsaved for `drafts` in an older version of this application, or None.
 
-    `drafts` are the parts of one filing that `user` may edit.
+    `drafts` are the activity and file registrations, to be submitted together, that `user` may edit.
     """
     editors = _by_editor(drafts)
     buffers = legacy_buffers.buffers_of(user, editors)

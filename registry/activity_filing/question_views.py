@@ -66,7 +66,7 @@ _NOT_COPIED = {
 
 
 class QuestionsView(ServiceFormView):
-    """Base view for an activity's or a file's form that is rendered as blocks of questions."""
+    """Base view that shows the registration form of an activity (業務) or a personal information file as questions."""
 
     kind = ACTIVITY
     success_message = ""
@@ -164,11 +164,11 @@ class PageView(QuestionsView):
         return typed if typed or goes_on(self.request) else None
 
     def following_url(self, version: Version) -> str:
-        """Remember the input that could not be saved, and return the URL to go to after saving the page.
+        """Remember the input that could not be saved, and return the URL to go to after saving the page of questions.
 
-        That is the home page after a pause. Otherwise it is the version's own questions if answers are missing (the
-        activity may not supply all that a file left blank), then a further file's questions, then the confirmation
-        page.
+        That is the home page after "save and pause" (保存して中断). Otherwise it is this page again if answers are
+        missing (a personal information file may lack some that its activity does not supply), then the questions of the
+        activity's next file, then the confirmation page.
         """
         unread = {field.html_name: field.data for field in self.unread}
         if unread or self.restored:
@@ -248,7 +248,7 @@ class CreatePersonalFileView(CreateActivityView):
 
 
 class VersionView(QuestionsView):
-    """Base view for questions about a stored version.
+    """Base view for questions that edit a saved version of an activity's or a personal information file's entry.
 
     Its form edits a copy, so that a page with errors still shows the stored values.
     """
@@ -263,7 +263,7 @@ class VersionView(QuestionsView):
 
 
 class AnswerView(PageView, VersionView):
-    """The page with all questions of an existing draft."""
+    """The page of questions that edits the draft registration of an activity (業務) or a personal information file."""
 
     service = services.answer_page
 

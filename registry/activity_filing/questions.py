@@ -75,9 +75,9 @@ def custom_questions(version: Version) -> list[Question]:
 
 
 def groups_of(version: Version, key: str = "") -> list[Group[Question]]:
-    """Return the groups of questions for the version, with the municipality's custom fields last.
+    """Return the question groups for filing an activity or a file, with the municipality's custom fields last.
 
-    `key` selects other groups than those of the version's kind.
+    `key` names an entry of `GROUPS` to use instead of the one for the version's kind.
     """
     kind = kind_of(version)
     groups = GROUPS[key or kind.code]
@@ -114,7 +114,7 @@ def needed_field_names(version: Version) -> list[str]:
 
 
 def is_file_question_unanswered(version: Version) -> bool:
-    """Return whether the version is a new activity for which nobody has answered yet whether it has a file."""
+    """Return whether the version is a new activity and nobody has yet said whether it keeps a personal data file."""
     is_unsaid = isinstance(version, ActivityVersion) and version.is_searchable is None
     return is_unsaid and is_new(version) and features.is_on("files")
 

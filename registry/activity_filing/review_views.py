@@ -75,9 +75,10 @@ class EntryFilingView(NumberOfferView, FilingView):
         return lines + approval_lines(lead, hands_on=[submit], approves=approve, returns=[send_back])
 
     def get_filing(self, tab: str) -> Filing:
-        """Return the filing's sheets, comments and warnings for display, with `tab` selected.
+        """Return the sheets, comments and warnings of the activity or files being filed, with `tab` selected.
 
-        A file that was drafted later may be a step behind its activity, and cannot be commented on then.
+        A file that was drafted later may not have reached its activity's review stage yet, and cannot be commented on
+        then.
         """
         parts = self.parts
         is_review = self.object.status in HANDED_ON

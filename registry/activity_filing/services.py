@@ -42,7 +42,9 @@ Facts = Mapping[str, Any]
 
 
 def may_change(actor: Actor, version: Version) -> bool:
-    """Whether `actor` can edit this draft, or begin a change of this registration."""
+    """Return whether `actor` may edit this version of an activity or file, or draft a change to it if it
+    is registered.
+    """
     verb = "revise" if version.status == FilingStatus.REGISTERED else "edit"
     return not version.ends_on and rules.may_on(actor, f"{verb}_{kind_of(version).code}", version)
 
@@ -51,7 +53,7 @@ def may_change(actor: Actor, version: Version) -> bool:
 def start_file(
     *, department: Department, values: Mapping[str, Any], used_by: Sequence[Activity], actor: Actor
 ) -> PersonalFileVersion:
-    """Create a file's draft, filling what `values` leaves blank from the first activity in `used_by`."""
+    """Create a personal file's draft, filling what `values` leaves blank from the first activity in `used_by`."""
     given = _with_kind(values)
     for activity in current_versions(ActivityVersion.objects.filter(activity__in=used_by[:1]), "activity_id"):
         facts = shared_facts_of(activity)
@@ -72,10 +74,10 @@ def answer_questions(
     actor: Actor,
     followers: Sequence[Version] | None = None,
 ) -> list[Version]:
-    """Save answers to a draft, carry changed facts over to `followers`, and return the followers' changed drafts.
+    """Save form answers to the draft of an activity or a file, and copy changed shared values to related entries.
 
-    If `followers` is None, an activity's are those of its files that the actor may change, and a file has none. Raises
-    what `edit_activity` and `edit_personal_file` raise.
+    `followers` are those entries; their changed drafts are returned. None means the activity's files that the actor may
+    change, or none for a file. Raises what `edit_activity` and `edit_personal_file` raise.
     """
     before = shared_facts_of(version)
     if "starts_on" in values:
@@ -112,9 +114,9 @@ def answer_page(
     lock: int,
     actor: Actor,
 ) -> None:
-    """Save a page of answers to the draft, and then `file_values` to the new file that is filed with the activity.
+    """Save a page of form answers to a draft, and `file_values` to the new personal file that is submitted with it.
 
-    A blank answer for the file takes the activity's value. None for `file_values` skips the second step.
+    A blank value for the file takes the activity's value. If `file_values` is None, only the answers are saved.
     """
     answer_questions(version, values=values, lock=lock, actor=actor)
     version.refresh_from_db()
@@ -131,12 +133,12 @@ def answer_page(
 def answer_cell(
     version: Version, *, values: Mapping[str, Any], followers: Sequence[Version], actor: Actor
 ) -> list[Version]:
-    """Save one cell's answers to the current draft, even if other cells were saved meanwhile.
+    """Save one cell of a draft activity or file, even if other cells were saved meanwhile.
 
-    Return the changed followers.
+    Changed shared values are copied to the related entries in `followers`, whose changed drafts are returned.
 
-    The caller checks this cell for conflicts. A file's activities are separate rows that the check cannot see, so they
-    are rejected after any save since the `lock` in `values`.
+    The caller checks this cell for edit conflicts. A file's activities are separate rows that the check cannot see, so
+    they are rejected after any save since the `lock` in `values`.
     """
     version = lock_and_authorize(version, actor, f"edit_{kind_of(version).code}")
     lock = values["lock"] if "activities" in values else version.lock
@@ -156,11 +158,10 @@ def change_cell(
     actor: Actor,
     starts_on: date | None = None,
 ) -> tuple[Version, list[Version]]:
-    """Start a change of the registered `version` with `values`, and carry it over to `followers` that had the old
-    value.
+    """Draft a change to one cell of a registered activity or file, and to the `followers` that had the same value.
 
-    Return the draft and the followers' drafts. If only a file's count of persons changes, and not from a future date,
-    it is recorded directly and `(version, [])` is returned.
+    `followers` are related activities and files. Return the draft and their drafts. If only a file's count of persons
+    changes, and not from a future date, it is recorded directly and `(version, [])` is returned.
 
     `values` were entered over the text of `version`. Raises StaleEdit, or OtherVersion if the version in force on
     `starts_on` has other text there.
@@ -181,9 +182,9 @@ def change_cell(
 
 
 def _is_plain_count(values: Facts, followers: Sequence[Version], day: date | None) -> bool:
-    """Return whether only a file's count of persons changes, not from a future `day`, and no activity changes with it.
+    """Return whether an edit changes only a personal file's count of persons, and so needs no formal change (変更).
 
-    Such a count is recorded without filing a change (変更).
+    Returns False if `day` is in the future, or if `followers`, the entries to update with it, include an activity.
     """
     if values.keys() != {"persons"} or any(isinstance(follower, ActivityVersion) for follower in followers):
         return False
@@ -193,10 +194,10 @@ def _is_plain_count(values: Facts, followers: Sequence[Version], day: date | Non
 def _carry_over(
     source: Version, before: Facts, after: Facts, followers: Iterable[Version], reason: str, actor: Actor
 ) -> list[Version]:
-    """Apply the facts that changed from `before` to `after` to the `followers` that had the old values; return their
-    drafts.
+    """Copy the values changed from `before` to `after` to related entries that had the old ones; return their drafts.
 
-    In `followers`, an activity must come before the files, whose changes are then filed with it.
+    `followers` are those activities and files. An activity must come before the files, whose changes are then submitted
+    with it.
     """
     drafts = []
     lead = source if isinstance(source, ActivityVersion) else None
@@ -282,9 +283,10 @@ def _move_starts(activity: ActivityVersion, former_start: PartialDate, actor: Ac
 
 
 def _apply_keeping(activity: ActivityVersion, keeping: str, actor: Actor) -> None:
-    """Apply the answer on how the activity keeps its data (保有の方法) to the activity and its new files.
+    """Apply the answer on how an activity keeps its data (保有の方法) to its draft and its new personal files.
 
-    If persons can be looked up, draft a file or update the drafted file's kind. If not, withdraw the new files.
+    If the data can be searched by person, draft a file or update the drafted file's kind. If not, withdraw the new
+    files.
     """
     is_searchable = None if keeping == "unconfirmed" else keeping in KEEPING
     if is_searchable != activity.is_searchable:

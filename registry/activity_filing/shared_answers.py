@@ -19,9 +19,9 @@ from registry.filing.timeline import timeline_of
 
 @dataclass(frozen=True)
 class Follower:
-    """A related activity or file whose sheet has the same answer, in the cell that `label` names.
+    """A related activity or file whose registration sheet has the same answer as the one being edited.
 
-    `is_open` is whether the user may change it now.
+    `label` names its cell with that answer, and `is_open` is whether the user may change it now.
     """
 
     version: Version
@@ -51,7 +51,10 @@ def followers_of(version: Version, question: Question, user: User) -> list[Follo
 
 
 def sharing_note(version: Version, question: Question, followers: list[Follower]) -> str:
-    """Return the note beside the question's field that says which other sheets the answer will or cannot update."""
+    """Return a note for a question's field that names the related activities and files that its answer also updates.
+
+    It also names those that cannot be updated now.
+    """
     filled = [follower.label for follower in followers if follower.is_open and not follower.is_sibling]
     closed = [follower.label for follower in followers if not follower.is_open]
     note = _drafted_files_note(version, question)
@@ -63,7 +66,10 @@ def sharing_note(version: Version, question: Question, followers: list[Follower]
 
 
 def shared_fact(version: Version, question: Question) -> str:
-    """Return the question's key in `shared_facts_of`, or "" if its answer is not shared with other sheets."""
+    """Return the name under which an activity and its files share this question's answer, or "" if it is not shared.
+
+    The name is a key of `shared_facts_of`.
+    """
     if isinstance(version, ActivityVersion):
         names = SHARED_FIELDS | {"collection_method": "collected_from"}
         return next((fact for fact, name in names.items() if name in question.fields), "")

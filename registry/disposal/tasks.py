@@ -42,7 +42,7 @@ class ListToDrawUp(TaskSource):
 
 @register
 class PartsToConfirm(TaskSource):
-    """The task of confirming the documents on a disposal list: one for each department, however many it has."""
+    """The task of confirming the expired documents listed for destruction: one per department and list."""
 
     code, title, order = "disposal_parts", "廃棄予定の文書の確認", 161
     verb = "廃棄予定の文書を確認する"

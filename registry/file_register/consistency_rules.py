@@ -128,9 +128,10 @@ class FilesLeftAbolished(FileRule):
             yield Inconsistency(self, row, words, [row.valid_to], since, [undo], for_office=True, waits_for=OFFICE)
 
     def _undos(self) -> QuerySet:
-        """Return a subquery, for a file's last version, of the history rows that undid its activity's abolition.
+        """Return a subquery of the history rows that restored an abolished activity of the outer query's personal data
+        file.
 
-        Only abolitions that the file's own abolition accompanied count.
+        An abolition counts only if the file was abolished along with it.
         """
         version, trail = OuterRef(OuterRef("pk")), ActivityVersion.history.all()
         entered = PersonalFileVersion.history.filter(id=version, action="abolish_personal_file").order_by("-history_id")

@@ -11,9 +11,10 @@ from registry.file_register.models import FileCount, FilePolicy, PersonalFileVer
 
 
 def with_duty_days(versions: QuerySet, day: date) -> QuerySet:
-    """Annotate a QuerySet from `duties.with_facts` with the dates that `duty_arose_on` reads.
+    """Annotate personal data file versions with the dates from which a duty to publish or update their entry may run.
 
-    A further change of the file does not postpone a duty.
+    `versions` must come from `duties.with_facts`, and `duty_arose_on` reads the dates. A further change of the file
+    does not postpone a duty.
     """
     begun = PersonalFileVersion.objects.filter(file=OuterRef("file"), valid_from__lte=day)
     days = begun.order_by("valid_from").values("valid_from")

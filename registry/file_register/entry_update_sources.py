@@ -28,9 +28,10 @@ from registry.filing.states import FilingStatus
 
 
 class FileSource(CopiedFactSource):
-    """Base class for a fact that personal files copy.
+    """Base class for finding and updating outdated text, such as a section's name, in personal information files.
 
-    An update gives the file a version that does not count as a change (変更), and its public entry an amendment (修正).
+    An update gives the file a new version that is not counted as a change (変更), and amends (修正) its published
+    entry.
     """
 
     register = FILES
@@ -51,9 +52,10 @@ def _municipality_history() -> list[tuple[datetime, Municipality]]:
 
 @register
 class SectionNames(FileSource):
-    """Finds the files whose department, section name or organ name is outdated by a reorganization or renaming.
+    """Finds the personal information files whose department, section name or organ name has become outdated.
 
-    After a split, or where a person wrote the name freely, the file keeps its own renaming duty (名称の変更) instead.
+    The cause is a reorganization or a renaming. After a department's split, or where a person wrote the name freely,
+    the file is left to be renamed individually (名称の変更).
     """
 
     fields, reads, saved_in = ["section_name", "organ_name"], ["department_id"], [Department, Ward]
@@ -93,10 +95,10 @@ class SectionNames(FileSource):
 
 @register
 class Counters(FileSource):
-    """Finds the files that still name a former service counter (窓口).
+    """Finds the personal information files whose register entry still names a former service counter (窓口).
 
-    The current texts come from the file policy. If it names no counter for requests, the counter and address in the
-    municipality's settings are used.
+    The current counters come from the `FilePolicy` setting. If it names none for disclosure requests, the counter and
+    address in the municipality's settings are used.
     """
 
     fields, saved_in = COUNTERS, [FilePolicy, Ward]
@@ -122,10 +124,10 @@ class Counters(FileSource):
                 yield self.text(Cause("counter", since, "窓口の変更"), held, name, new)
 
     def _common_before_policy(self, name: str) -> set[str]:
-        """Return the text that most files had in the field `name` before the policy first set it, and before its latest
-        text.
+        """Return the service counter texts that most files had in the field `name` before `FilePolicy` supplied one.
 
-        The second matters because files imported in between have their own text.
+        The majority is taken twice: before the policy's first text, and before its latest. The second matters because
+        files imported in between have their own text.
         """
         first_saves: dict[str, datetime] = {}
         for row in (one for one in self.trail if getattr(one, name)):
@@ -136,8 +138,9 @@ class Counters(FileSource):
 
     @staticmethod
     def _settings() -> tuple[str, set[str]]:
-        """Return the request counter that the municipality's settings give a new file, and the keys of all past such
-        texts.
+        """Return the service counter for disclosure requests that the municipality's settings give a new file.
+
+        The second value is the set of the normalized texts that this counter has had.
         """
         saves = [(moment, ward) for moment, ward in _municipality_history() if ward.address]
         if not saves:
@@ -152,10 +155,10 @@ class Counters(FileSource):
 
 
 def _majority_texts(name: str, moment: datetime, least: int = 1) -> set[str]:
-    """Return the normalized text that most files, and at least `least`, had in the field `name` before `moment`, as a
-    set.
+    """Return the normalized text that most personal information files had in the field `name` before `moment`.
 
-    While no setting was saved, that text served as the source, as it does for a new file.
+    The result is a set, which is empty unless a majority, and at least `least` files, share a text. Until a setting is
+    saved, that text stands in for the setting, as it does for a new file.
     """
     said = PersonalFileVersion.history.filter(history_date__lt=moment, status=FilingStatus.REGISTERED)
     said = said.exclude(**{name: ""}).order_by()
@@ -168,7 +171,7 @@ def _majority_texts(name: str, moment: datetime, least: int = 1) -> set[str]:
 
 @register
 class TransferredNames(FileSource):
-    """Finds the transferred files whose public entry still shows the section name from before the transfer."""
+    """Finds the personal information files that moved to another section but are published with the old one's name."""
 
     fields, reads = [], ["section_name", "replaces__section_name", "valid_from"]
 

@@ -13,10 +13,10 @@ from registry.file_register.policy_forms import FilePolicyForm
 
 
 def _update_url(user: User) -> str:
-    """Return the URL of the pending entry update for a changed counter, or "" if there is none or the user may not run
-    it.
+    """Return the URL of the pending bulk update of files that name a former service counter for requests.
 
-    This takes a user who has moved a counter straight to the files that name the old one.
+    Returns "" if there is none or the user may not run it. This takes a user who has changed a counter straight to
+    those files.
     """
     causes = queries.waiting(timezone.localdate()) if rules.may(user, "update_entries") else {}
     return next((cause.url for cause in causes if cause.code == "counter"), "")

@@ -37,7 +37,7 @@ class Files(TaskSource):
 
 @register
 class FileDuties(Files):
-    """Tasks for the files' outstanding public register duties that the user may carry out."""
+    """Tasks to publish, correct, remove or rename a personal information file's entry in the public file register."""
 
     code, title, order = "file_duties", "個人情報ファイル", 90
     priority = Priority.PROMPT
@@ -51,9 +51,9 @@ class FileDuties(Files):
         return self.queryset.all()
 
     def rows(self) -> QuerySet:
-        """Return only the file versions with an outstanding duty.
+        """Return only the versions of personal information files whose entry in the public register needs action.
 
-        Usually there is none, and loading a duty's details takes three times the SQL of counting.
+        Usually there is none, and loading the details takes three times the SQL of counting.
         """
         return duties.with_facts(self.queryset.all(), self.day).filter(duties.waiting(self.day))
 
@@ -82,7 +82,10 @@ class FileDuties(Files):
 
 @register
 class FileDutiesOfTheOffice(FileDuties):
-    """Shows a department the public register duties of its files that the office has yet to carry out."""
+    """Shows a department which of its personal information files await the privacy office's update of the public list.
+
+    Such an update publishes, corrects, removes or renames the file's entry in the public file register (ファイル簿).
+    """
 
     code, order, except_roles = "files_at_the_office", 91, [Role.OFFICE]
     counted_in = None
@@ -141,9 +144,9 @@ class FilesWithoutActivity(Files):
 
 
 class FiledFiles(Files):
-    """Base class for tasks about a file's filing.
+    """Base class for tasks about submitting and reviewing a personal information file.
 
-    A file that is at the same step as its activity has no task of its own.
+    A file that is filed with an activity's registration, and has the same status, has no task of its own.
     """
 
     queryset = PersonalFileVersion.objects.filter(Q(filed_with=None) | ~Q(filed_with__status=F("status")))

@@ -37,7 +37,7 @@ def _checked_values(row: Model, name: str) -> set[object]:
 
 
 def drop_unticked(row: Model, saved: Model, explanations: Iterable[Explanation]) -> None:
-    """Reset each explanatory text of `row` that had a checked checkbox in `saved` and has none now."""
+    """Reset each text field of `row` that explains checkboxes, if some were checked in `saved` and none is now."""
     for explanation in explanations:
         if explanation.ticked(saved) and not explanation.ticked(row):
             setattr(row, explanation.text, getattr(type(row), explanation.text).field.get_default())

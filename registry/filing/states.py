@@ -4,7 +4,10 @@ from django.db import models
 
 
 class FilingStatus(models.TextChoices):
-    """The state of a filing on its route from the clerk to the office."""
+    """The status of an activity's or a file's registration, or of a request to reschedule or cancel a start or end.
+
+    It runs from the clerk's draft, through the department head, to the privacy office.
+    """
 
     DRAFT = "draft", "下書き"
     AWAITING_HEAD = "awaiting_head", "課長承認待ち"

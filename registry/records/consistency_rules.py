@@ -51,7 +51,7 @@ _STEP_COLUMNS = ["proposal__status", "proposal__lock", "proposal__return_reason"
 
 
 class RecordRule(Rule):
-    """Base class for consistency rules that check the records of one kind."""
+    """Base class for consistency rules that check one kind of record (記録票), such as outsourcings."""
 
     related = ["proposal__department__parent", "transferred_to__parent"]
     columns: Sequence[str] = ["valid_from", "valid_to"]
@@ -69,19 +69,20 @@ class RecordRule(Rule):
         return f"{self.noun}：{row.shown_title}"
 
     def followers(self) -> QuerySet:
-        """Return a subquery of the changes and ends that replace the outer row and are not cancelled."""
+        """Return a subquery of the uncancelled versions that change or end the record version in the outer query."""
         followers: QuerySet = self.model.objects.filter(replaces=OuterRef("pk"), is_called_off=False).order_by()
         return followers
 
     def not_ended(self, day: date) -> Q:
-        """Return a filter that excludes records with an effective end filed by `day`.
+        """Return a filter that excludes records (記録票) whose termination was filed by `day` and has been accepted.
 
         Such a record needs no further action, even before its last day.
         """
         return Q(~Exists(self.followers().filter(end_in_effect(), proposal__form_date__lte=day)))
 
     def add_change_remedies(self, misfit: Inconsistency, *more: Remedy, ends_on: date | None = None) -> Inconsistency:
-        """Add links for ending or changing the record to the inconsistency, and return the inconsistency.
+        """Add links for ending or changing a record (記録票) to the inconsistency `misfit` found in it, and return
+        that.
 
         If a change or an end is already under way, say so instead, because a record can have only one at a time.
         """
@@ -151,9 +152,9 @@ for _kind in KINDS.values():
 
 
 class UsesOfAbolished(RecordsOfAbolished):
-    """A rule that finds out-of-purpose uses whose providing activity is abolished.
+    """A rule that finds out-of-purpose uses (目的外利用) of data from an activity (業務) that is abolished.
 
-    The using department must end the use.
+    The department that uses the data must end the use.
     """
 
     field, relation, audited_in = "providing_activity", "提供する業務", "uses"
@@ -171,9 +172,9 @@ register(UsesOfAbolished)
 
 @register
 class ProposalsOfAbolished(LeftoverRowsRule):
-    """A rule that finds undecided proposals with a pending sheet that names an abolished activity.
+    """A rule that finds undecided proposals (案件) with a pending record that names an abolished activity (業務).
 
-    Sheets that have taken effect are checked by `RecordsOfAbolished`.
+    Records that have taken effect are checked by `RecordsOfAbolished`.
     """
 
     code, noun, model, related = "abolished-proposal", "案件", Proposal, ["department__parent"]
@@ -266,7 +267,7 @@ register(MissingCertificates, OUTSOURCING)
 
 
 def partner_names(record: Any, book: PartnerIndex) -> list[str]:
-    """Return all current and former names of the record's partner and of its successors."""
+    """Return all current and former names of the outside party that a record names, and of that party's successors."""
     partner = book.by_pk.get(record.partner_id) or book.find(record.partner_name)
     return [record.partner_name, *(name for one in with_successors(partner, book) for name in names_of(one))]
 
@@ -339,9 +340,9 @@ register(PendingRenewals, OUTSOURCING)
 
 
 class ChangedFacts(RecordRule):
-    """A rule that finds sheets prepared in advance whose copied facts differ from those on their first day.
+    """A rule that finds records (記録票) whose values copied from other registers are outdated when they take effect.
 
-    See `register.facts`.
+    An example is a contractor that is renamed after the record was prepared. See `register.facts`.
     """
 
     label, is_deadline = "作成後の変更", True
@@ -392,9 +393,9 @@ for _kind in KINDS.values():
 
 
 class UnlistedRecipients(RecordRule):
-    """A rule that finds recurring provisions whose recipient is listed in none of the activity's personal data files.
+    """A rule that finds recurring provisions of data (外部提供) to a recipient that no personal data file lists.
 
-    All of the activity's files are checked, because a provision does not say which file it uses.
+    All files of the providing activity (業務) are checked, because a provision does not say which file it uses.
     """
 
     code, label, audited_in = "recipient", "提供先の記載なし", "provisions"
@@ -459,9 +460,9 @@ register(UnlistedRecipients, PROVISION)
 
 @register
 class UnmetConditions(Rule):
-    """A rule that finds proposals whose council conditions have not been reported as met.
+    """A rule that finds proposals (案件) to which the council attached conditions that are not yet reported as met.
 
-    A proposal whose sheets are all cancelled, withdrawn or rejected is ignored.
+    A proposal whose records are all cancelled, withdrawn or rejected is ignored.
     """
 
     code, label, noun, model = "conditions", "条件が未対応", "案件", Proposal

@@ -27,7 +27,8 @@ logger = logging.getLogger("records.upgrading")
 def after_migrate(using: str, **kwargs: object) -> None:
     """Upgrade the data of earlier releases. This is the `post_migrate` receiver.
 
-    Up to 0.3.0, a transfer did not move rows that had already ended or been abandoned.
+    For example, up to 0.3.0 a transfer between departments (移管) did not move rows that had already ended or been
+    abandoned.
     """
     if using != DEFAULT_DB_ALIAS or not schema_version.is_migrated():
         return

@@ -32,8 +32,8 @@ _CANCELLED = Q(meeting__status=MeetingStatus.CANCELLED)
 def unfinished_items() -> QuerySet[AgendaItem]:
     """Return the manually entered agenda items that were deferred or removed.
 
-    This includes items that were taken up again or removed on purpose. If a copy's meeting is cancelled, its original
-    is the one that is pending.
+    This includes items that were taken up again or removed on purpose. If an item was carried over and its copy was
+    removed, as when that meeting is cancelled, the copy is left out: the original is the pending one.
     """
     # A point returns with its proposal while that is pending, and on its own once the proposal has been reported.
     is_alone = Q(proposal=None) | (~Q(point="") & Q(proposal__status__in=SETTLED))
@@ -41,9 +41,9 @@ def unfinished_items() -> QuerySet[AgendaItem]:
 
 
 def waiting_items(day: date, last: QuerySet | None = None) -> QuerySet[AgendaItem]:
-    """Return the recent deferred or dropped agenda items that were neither carried over nor entered again.
+    """Return the agenda items that were deferred, or dropped with a cancelled meeting, and are not on a later agenda.
 
-    Items of the meeting `last` never expire.
+    Only meetings since `SUGGESTED_FOR` before `day` count, and the meeting `last` however old it is.
     """
     later = AgendaItem.objects.filter(pk__gt=OuterRef("pk"), meeting__body=OuterRef("meeting__body")).order_by()
     is_copy = Q(carried_from=OuterRef("pk"))

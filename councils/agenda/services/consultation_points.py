@@ -25,9 +25,10 @@ from registry.records.proposals.services.telling import tell_department
 
 @transaction.atomic
 def consult_on_point(item: AgendaItem, *, point: str, actor: Actor, ground: str = "") -> AgendaItem:
-    """Turn the agenda item into a numbered consultation (諮問) on `point`, or reword its point if it has one.
+    """Turn an agenda item into a numbered consultation (諮問) that asks the council's opinion on the question `point`.
 
-    A consultation letter (諮問書) is drafted where possible. Raises DomainError.
+    If the item already has such a question, reword it. A consultation letter (諮問書) is drafted where possible. Raises
+    DomainError.
     """
     action = "consult_on_point"
     item = _locked_open_item(item, actor, action)
@@ -57,9 +58,9 @@ def consult_on_point(item: AgendaItem, *, point: str, actor: Actor, ground: str 
 
 @transaction.atomic
 def withdraw_point(item: AgendaItem, *, reason: str, actor: Actor) -> AgendaItem:
-    """Turn a consultation on a point back into a report.
+    """Turn an agenda item that consults the council on one question about a proposal back into a mere report.
 
-    Its number is freed unless already used. Raises DomainError.
+    Its consultation number is freed unless already used. Raises DomainError.
     """
     action = "withdraw_point"
     item = _locked_open_item(item, actor, action)

@@ -14,14 +14,15 @@ from registry.records.states import Route
 
 
 def was_heard(outcome: Outcome) -> bool:
-    """Return whether the council dealt with the item. One deferred without a vote is still entirely pending."""
+    """Return whether the council dealt with the agenda item: False only if it was deferred without a vote."""
     return outcome.result != Result.CONTINUED or outcome.vote is not None
 
 
 def apply_point_result(outcome: Outcome, proposal: Proposal, actor: Actor) -> bool:
-    """Apply the outcome of a consultation on a point to the locked proposal, and notify its department.
+    """Apply to the locked proposal the council's answer to one specific question about it; notify its department.
 
-    Return whether this outcome marked the proposal as reported; an earlier meeting may already have done so.
+    Return whether this outcome marked the proposal as reported to the council; an earlier meeting may already have done
+    so.
     """
     item = outcome.item
     is_reported = was_heard(outcome) and bool(open_records(proposal.records(), Route.REPORT))
@@ -37,7 +38,10 @@ def apply_point_result(outcome: Outcome, proposal: Proposal, actor: Actor) -> bo
 
 
 def undo_point_result(outcome: Outcome, *, actor: Actor, action: str, reason: str) -> None:
-    """Clear the council date and consultation number from the proposal's records when a point's outcome is undone."""
+    """Clear the council date and consultation number from a proposal's records when `outcome` is undone.
+
+    Does nothing unless the agenda item consulted the council on one specific question (論点) about the proposal.
+    """
     item = outcome.item
     if item.point and item.proposal is not None and item.consultation is not None:
         points.clear_consultation(

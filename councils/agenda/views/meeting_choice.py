@@ -41,9 +41,9 @@ def choose_meeting(request: SignedInRequest, pk: int) -> HttpResponse:
 
 
 def _blocks(meeting: Meeting, kinds: list[BlockKind]) -> list[BlockKind]:
-    """Return the agenda sections among `kinds` in which the meeting can take the proposal.
+    """Return the agenda sections among `kinds`, such as consultations or reports, that can take a proposal.
 
-    If the body can no longer be consulted on proposals, the proposal can at most be reported.
+    If the meeting's council can no longer be consulted on proposals, the proposal can at most be reported to it.
     """
     if consults_on_files(meeting.body, meeting.held_on) or BlockKind.CONSULTATION not in kinds:
         return kinds

@@ -27,9 +27,9 @@ def meeting_results(request: SignedInRequest, pk: int) -> HttpResponse:
 
 
 def _open_opinions(page: MeetingPage, cells: Iterable[LetterCell]) -> set[int]:
-    """Return the ids of the meeting's opinions (答申書) that still need a follow-up (要対応事項).
+    """Return the ids of the meeting's council opinions (答申書) with conditions or comments that nobody tracks yet.
 
-    These have conditions or a supplementary opinion (付帯意見). Empty if the user may not create follow-ups.
+    That is, their agenda item has no follow-up (要対応事項). Empty if the user may not create follow-ups.
     """
     has_any = any(cell.letter and (cell.letter.conditions or cell.letter.opinion) for cell in cells)
     if "create_followup" not in page.may or not has_any:

@@ -107,7 +107,10 @@ class SpeakerFieldsForm(ProjectForm):
 
 
 class WardSpeakersForm(SpeakerFieldsForm):
-    """A form for the municipality's attendees (区側の出席者) and each item's explainer, during or after a meeting."""
+    """A form for the officials who attend a council meeting (区側の出席者), and who presents each agenda item.
+
+    It is used during or after the meeting.
+    """
 
     def __init__(self, *args: Any, meeting: Meeting, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -149,5 +152,5 @@ class WardSpeakersForm(SpeakerFieldsForm):
         self.cleaned_data["titles"] = "、".join([*kept, *added])
 
     def arguments(self) -> dict[str, Any]:
-        """Return the arguments of `name_ward_speakers`."""
+        """Return the attending officials' job titles and the agenda items' presenters, for `name_ward_speakers`."""
         return {"titles": self.titles, "explainers": self.explainers}

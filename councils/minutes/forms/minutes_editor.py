@@ -195,7 +195,7 @@ class MinutesEditorForm(SpeakerFieldsForm):
         return f"{int(typed)}名" if typed.isdecimal() and typed != self.minutes.observers else typed
 
     def clean(self) -> dict[str, Any]:
-        """Check for edit conflicts and speakers given by a member's name, and parse any pasted text."""
+        """Reject edit conflicts and speaker labels that name a council member, and parse any pasted text."""
         given = self.cleaned_data
         self._check_conflict("shown", HEADINGS, "title", "／".join(getattr(self.minutes, name) for name in HEADINGS))
         check = SpeakerCheck(self.minutes.meeting)

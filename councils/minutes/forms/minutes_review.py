@@ -25,13 +25,13 @@ def _line_number(label: str) -> forms.IntegerField:
 
 
 class ReviewForm(ProjectForm):
-    """A form that collects the user's corrections to a minutes import.
+    """A form that collects the user's corrections to a minutes file before it is imported.
 
-    A submitted value that differs from `plan` counts as an answer; an omitted field changes nothing. `original` is the
-    plan without manually entered values.
+    `plan` is the preview of the import, and `original` is that preview without manually entered values. A submitted
+    value that differs from `plan` counts as a correction; an omitted field changes nothing.
 
-    `then` identifies the button: "accept:KEY" or "ROLE:KEY" answers a question and identical ones, "line:N" and
-    "edit:N" go to a line, and an empty value runs the import.
+    `then` identifies the button: "accept:KEY" or "ROLE:KEY" answers one of the import's questions and identical ones,
+    "line:N" and "edit:N" go to a line, and an empty value runs the import.
     """
 
     add_members = forms.BooleanField(label="名簿にない委員を名簿に追加する", required=False)
@@ -129,7 +129,10 @@ class ReviewForm(ProjectForm):
         return answers
 
     def _answer(self, answers: Answers, how: str, key: str) -> None:
-        """Apply `how` ("accept" or a line role) to the question `key` and identical ones, updating `answers`."""
+        """Record in `answers` the user's answer to the minutes import's question `key` and to identical questions.
+
+        `how` is "accept" to take the import's guess, or the `LineRole` to give to the lines in question.
+        """
         for group in group_by_question(self.plan.questions()):
             if group.first.key == key and how == "accept":
                 answers.accepted |= {doubt.key for doubt in group.doubts if doubt.weight != Severity.MISSING}

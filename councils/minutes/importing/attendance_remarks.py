@@ -53,7 +53,11 @@ def is_marked_absent(part: str) -> bool:
 
 
 def remark_issues(remarks: Sequence[tuple[int, str]], listed: Sequence[Name]) -> Iterator[ImportIssue]:
-    """Yield an import note for each unused (line, remark), or a question if the remark may affect attendance."""
+    """Yield an ImportIssue for each bracketed remark that was left unparsed in the minutes' list of members.
+
+    `remarks` are (line number, text) pairs. The issue needs the user's answer if the remark may affect attendance;
+    otherwise it is only a note.
+    """
     for line, remark in remarks:
         words = fold(remark)[:_LONGEST]
         about = _ABOUT_A_MEMBER.match(words)

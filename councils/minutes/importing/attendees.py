@@ -54,7 +54,7 @@ _FLAGS = ("出席", "出", "○", "〇", *_ABSENCES)
 
 @dataclass
 class Attendees:
-    """The people listed in imported minutes. `printed` is the file's own text about the members."""
+    """The people listed in imported minutes. `printed` is the text listing the members present and absent."""
 
     members: list[Name] = field(default_factory=list)
     absent: list[Name] = field(default_factory=list)
@@ -110,9 +110,10 @@ def fits(text: str, group: LineRole, last: str) -> bool:
 
 
 def groups_of(text: str, group: LineRole, *, is_chosen: bool) -> tuple[LineRole, LineRole]:
-    """Return the attendee groups (present, absent or officials) in effect at the start and end of a line.
+    """Return which attendee list (present, absent or officials) a line of minutes is in at its start and at its end.
 
-    `group` is the group in effect above the line.
+    `group` is the list in effect above the line. `is_chosen` means that the user chose it, so a label at the start of
+    the line does not override it.
     """
     found = [one for one, _ in _labelled_segments(text, group, is_chosen=is_chosen)]
     # A bracketed absence ends at its closing bracket.

@@ -197,7 +197,8 @@ def _parse_decision(
 
 
 def _flag_marks_and_dates(minutes: MinutesText, found: Findings) -> None:
-    """Add import notes for unresolved marks in the utterances, and for dates that are invalid or after the meeting.
+    """Flag placeholders such as ●● or （？） in imported minutes' speech, and dates that are invalid or after the
+    meeting.
 
     A misspoken date is kept; the note quotes the meeting paper's date if that is one year earlier.
     """

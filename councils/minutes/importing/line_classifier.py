@@ -66,7 +66,10 @@ def classify_lines(
 
 
 def _chosen_value(line: MinutesLine) -> str:
-    """Return the text of a line whose role the user chose, without its heading, even an unrecognized one."""
+    """Return the text of a line of imported minutes that the user classified by hand, without its heading.
+
+    For most kinds of line, a leading label that is not a known heading is removed too.
+    """
     heading = heading_of(line.text)
     if line.role in (*SPEECH, LineRole.PAPER):
         return heading.rest if heading and heading.role == LineRole.UTTERANCE and heading.rest else line.text

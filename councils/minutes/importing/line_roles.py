@@ -32,7 +32,10 @@ SPEECH = (LineRole.SPEAKER, LineRole.UTTERANCE, LineRole.SUMMARY)
 
 
 class Value(models.TextChoices):
-    """The values of imported minutes that the user can override. The page and `--set` refer to each by its label."""
+    """The meeting details (title, date, attendees…) that the user can override when importing minutes.
+
+    The review page and the command's `--set` option refer to each by its label.
+    """
 
     TITLE = "title", "標題"
     BODY = "body", "審議体"

@@ -104,7 +104,10 @@ def _is_stamp_of(key: str, item: ParsedAgendaItem) -> bool:
 
 
 def _title_at(keys: list[str], title: str, taken: dict[int, tuple[int, ParsedAgendaItem]]) -> tuple[int, int] | None:
-    """Return the index at which `title` starts in `keys` and the index after it, or None. It may span two lines."""
+    """Return the (start, end) slice of the normalized lines `keys` that spells `title`, or None.
+
+    The title may span two lines, and must not start at an index in `taken`.
+    """
     for at, key in enumerate(keys):
         if at not in taken and title.startswith(key):
             for end in (at + 1, at + 2):

@@ -147,9 +147,9 @@ def _body(plan: Plan) -> Body | None:
 
 
 def _find_term(plan: Plan, body: Body, day: date) -> None:
-    """Set the plan's term of office and numbering series, or add an error.
+    """Set the council's term of office and meeting number series on a minutes import's `plan`, or add an error.
 
-    Uses the term in the title or, if the body numbers by term, the term that includes `day`.
+    Uses the term in the minutes' title or, if the council restarts its numbers each term, the term that includes `day`.
     """
     text, rule = plan.text, rule_of(body, day)
     terms = list(body.terms.all())
@@ -199,7 +199,7 @@ def _find_members(plan: Plan, body: Body, day: date) -> None:
 
 
 def _seats_of(name: Name, roster: list[Appointment], plan: Plan) -> list[Appointment]:
-    """Return the appointments in `roster` that match the name.
+    """Return the council appointments in `roster` whose member matches a name in the imported minutes.
 
     Also matches when one side has the surname and given name as one word, and the other only the surname.
     """

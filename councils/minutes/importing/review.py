@@ -16,9 +16,9 @@ LINE_STATUSES = {"in": "取込み", "head": "見出し", "out": "除外", "open"
 
 @dataclass
 class ReviewLine:
-    """A line on the import review page, with its import status (`fate`).
+    """One line of an imported minutes file, as the review page shows it, with its import status (`fate`).
 
-    `in_file` is its text before the user's correction, and `role` is the value that its role field shows.
+    `in_file` is its text before the user's correction, and `role` is the `LineRole` value selected for it.
     """
 
     line: MinutesLine
@@ -28,7 +28,7 @@ class ReviewLine:
 
     @property
     def options(self) -> list[tuple[str, str, bool]]:
-        """The line's role choices as (value, label, selected), for the `options` template tag."""
+        """The `LineRole` choices for this line of the minutes, as (value, label, selected) for the `options` tag."""
         return [(role.value, role.label, role == self.role) for role in LineRole]
 
     @property
@@ -51,7 +51,7 @@ class IssueGroup:
 
     @property
     def may_accept(self) -> bool:
-        """Whether the question has a suggested answer that the user can accept."""
+        """Whether the minutes import has made a guess for this question, which the user can accept as the answer."""
         return self.first.weight != Severity.MISSING
 
     @property

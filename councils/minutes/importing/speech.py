@@ -39,9 +39,11 @@ _NARRATION = re.compile(
 
 
 class SpeechReader:
-    """Assigns roles to the lines of the record of speech, in order, beginning at `start`.
+    """Classifies each line of the discussion in imported minutes, from `start`, as a speaker, speech, a title and so
+    on.
 
-    `items` is the agenda as known so far. A transcript has no summaries, no papers, and only the meeting's own items.
+    `items` is the agenda as known so far. With `is_transcript`, the text has no summaries, no meeting papers, and only
+    the meeting's own agenda items.
     """
 
     def __init__(

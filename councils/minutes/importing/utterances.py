@@ -52,9 +52,10 @@ def read_utterances(
 
 
 def _ends_item(line: MinutesLine, said: list[ParsedUtterance], titles: Mapping[int, ParsedAgendaItem | None]) -> bool:
-    """Return whether this heading line ends the current agenda item.
+    """Return whether this heading line of imported minutes ends the current agenda item.
 
-    The closing does, and so does a heading between a one-item agenda and the first utterance.
+    The meeting's closing (閉会) does. If the agenda has only one item, so does a heading between its title and the
+    first utterance.
     """
     if said:
         return bool((found := match_procedural_line(line.text)) and found["end"])

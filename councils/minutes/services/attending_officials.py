@@ -19,9 +19,10 @@ ACTION = "name_ward_side"
 def name_ward_speakers(
     meeting: Meeting, *, actor: Actor, titles: Sequence[str] | None = None, explainers: Mapping[int, str] | None = None
 ) -> None:
-    """Save the municipality's attendees (区側) and the items' explainers, and update minutes not yet finalized.
+    """Save which officials (区側) attended a council meeting and who explained each agenda item.
 
-    `titles=None` leaves the attendees unchanged. `explainers` is keyed by item id. Raises MemberNamed, ValidationError.
+    Minutes that are not yet finalized are updated. `titles=None` leaves the attendees unchanged. `explainers` is keyed
+    by item id. Raises MemberNamed, ValidationError.
     """
     meeting = locked_meeting(meeting, actor, ACTION)
     if titles is not None:

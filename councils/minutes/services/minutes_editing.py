@@ -33,7 +33,8 @@ def save_minutes(
     """Save all edits to the minutes in one transaction, and return the added utterances.
 
     The instances must have the `lock` values with which they were loaded. Each speech in `pasted` is added under its
-    item. `ward_side` and `explainers` are saved in the meeting's record.
+    agenda item. `ward_side` (the job titles of the attending officials) and `explainers` (who presented each item) are
+    saved in the meeting's record.
 
     Raises StaleEdit, MemberNamed, ValidationError.
     """

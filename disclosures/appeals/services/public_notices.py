@@ -25,9 +25,9 @@ from nerima_core.history.write_context import Actor
 
 @transaction.atomic
 def begin_public_notice(party: AppealParty, *, happened_on: date, note: str, on: date, actor: Actor) -> AppealEvent:
-    """Record the start of serving the ruling on the party by public notice. `note` says why it cannot be sent.
+    """Record the start of a public notice (公示送達) that serves an appeal's ruling on a party who cannot be reached.
 
-    Raises DomainError, WrongDay or ValidationError.
+    `note` says why the ruling cannot be sent. Raises DomainError, WrongDay or ValidationError.
     """
     party = _unserved(party, actor, "begin_public_notice")
     if public_notice_of(party):
@@ -51,9 +51,9 @@ def begin_public_notice(party: AppealParty, *, happened_on: date, note: str, on:
 
 @transaction.atomic
 def complete_public_notice(party: AppealParty, *, on: date, actor: Actor) -> AppealParty:
-    """Record the ruling as served on the party by public notice. Raises DomainError.
+    """Record that an appeal's ruling was served on the party by public notice (公示送達). Raises DomainError.
 
-    It counts as sent on the day after the two weeks, whenever this is entered.
+    It counts as sent on the day after the notice's two-week period, however late this is entered.
     """
     party = _unserved(party, actor, "complete_public_notice")
     if (notice := public_notice_of(party)) is None:

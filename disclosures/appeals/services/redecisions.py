@@ -18,16 +18,19 @@ from nerima_core.history.write_context import Actor
 
 
 def draft_from_ruling(appeal: Appeal, actor: Actor) -> None:
-    """Draft the new decision from the parts that the ruling discloses, unless a decision exists already.
+    """Draft a disclosure request's new decision if the ruling on its appeal orders withheld parts disclosed.
 
-    The request must be locked.
+    Does nothing if the appeal already has a new decision. The request must be locked.
     """
     if disclosed_parts(appeal, RULED) and not appeal.new_kind:
         plan_decision(appeal, actor)
 
 
 def implied_decision(appeal: Appeal) -> tuple[OutcomeKind, list[DecryptedPart]] | None:
-    """Return the result and withheld parts that the ruling or its draft dictates, or None if there is a choice."""
+    """Return the new decision (result, withheld parts) that the ruling on an appeal, or its draft, dictates.
+
+    Return None if staff still have something to choose or enter.
+    """
     allowed = results_allowed(as_ruled(appeal))
     if not (opened := disclosed_parts(appeal, RULED)):
         return (allowed[0], []) if allowed in ([OutcomeKind.FULL], [OutcomeKind.ACCEPTED]) else None
@@ -41,9 +44,9 @@ def implied_decision(appeal: Appeal) -> tuple[OutcomeKind, list[DecryptedPart]] 
 
 
 def plan_decision(appeal: Appeal, actor: Actor) -> None:
-    """Save the decision that the ruling implies as the appeal's draft decision, replacing any other.
+    """Save the new decision that an appeal's ruling dictates as the appeal's draft decision, replacing any other.
 
-    If the ruling implies none, discard the draft. The appeal must be locked.
+    If the ruling dictates none, discard the draft. The appeal must be locked.
     """
     if implied := implied_decision(appeal):
         kind, parts = implied

@@ -19,9 +19,9 @@ from nerima_core.web.steps import Step, blocking_step
 
 @request_cache_scope()
 def steps_of(case: DisclosureRequest, may: Collection[str], today: date, *, compares: bool = True) -> list[Step]:
-    """Return the request's steps in working order. `may` has the actions that the user is allowed on this request.
+    """Return a disclosure request's steps in working order. `may` has the actions that the user is allowed on it.
 
-    No step quotes encrypted text.
+    `compares=False` skips the checks that are too costly for a list of requests. No step quotes encrypted text.
     """
     progress = RequestProgress(case, may, today, compares)
     recipients = list(after_decision.recipients(progress))
@@ -51,8 +51,9 @@ def steps_of(case: DisclosureRequest, may: Collection[str], today: date, *, comp
 
 
 def _without_early_reasons(steps: list[Step]) -> list[Step]:
-    """Return the steps with the blocked decision step's note cleared, if an earlier step already shows
-    what blocks it.
+    """Return a disclosure request's steps, clearing the note of an unavailable "decide" step that is not next.
+
+    An earlier step then already shows what prevents the decision.
     """
     first = blocking_step(steps)
     return [
@@ -62,7 +63,10 @@ def _without_early_reasons(steps: list[Step]) -> list[Step]:
 
 
 def steps_after_notice(case: DisclosureRequest, may: Collection[str], today: date) -> list[Step]:
-    """Return only the steps that carry out the request's decisions, for lists of many requests."""
+    """Return only the steps that carry out a disclosure request's decisions, such as redaction, handover and fees.
+
+    It is for lists of many requests, and skips the costly checks.
+    """
     progress = RequestProgress(case, may, today, compares=False)
     steps = [
         *redaction.copies(progress),

@@ -274,9 +274,10 @@ def _letters(
     is_awaited: bool,
     **rows: RequestCorrection | ThirdParty,
 ) -> Iterator[Step]:
-    """Yield the steps for the letters of a correction request, third-party hearing or longer deadline.
+    """Yield the steps for sending a disclosure request's letters of `kind`.
 
-    An unfinished step is omitted unless `is_awaited`, since it is then too late to send. See
+    These ask for a correction of the request, ask a third party's opinion, or announce a longer deadline. An unfinished
+    step is omitted if `is_awaited` is False, which means that it is too late to send. See
     disclosures.deadlines.notice_dates.
     """
     paper = "照会書" if kind == LetterKind.THIRD_PARTY else "通知書"

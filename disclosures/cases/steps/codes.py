@@ -4,9 +4,9 @@ from enum import StrEnum
 
 
 class StepCode(StrEnum):
-    """The values of `Step.code` for a request's steps.
+    """The values of `Step.code` for the workflow steps of a disclosure request.
 
-    A step that corresponds to an open point (disclosures.cases.open_points) has that point's code.
+    A step that corresponds to an item of unfinished work in `disclosures.cases.open_points` has that item's code.
     """
 
     RECEIPT = "receipt"

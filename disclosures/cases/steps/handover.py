@@ -40,7 +40,10 @@ _OBJECTION = RequestWait(
 
 
 def execution(progress: RequestProgress) -> Iterator[Step]:
-    """Yield a step for each handover made before any ruling, and for each original decision still to be carried out."""
+    """Yield the workflow steps for giving the requester the documents, both done and still to do.
+
+    Disclosures that follow a ruling on an appeal are left out.
+    """
     case = progress.case
     if case.kind != RequestKind.DISCLOSURE:
         return
@@ -78,9 +81,9 @@ def _delivered(progress: RequestProgress) -> list[Execution]:
 
 
 def _rulings_before(progress: RequestProgress, row: Execution) -> list[Appeal]:
-    """Return the appeals that were ruled on by the day of this handover.
+    """Return the appeals that had been ruled on by the day on which `row` disclosed documents to the requester.
 
-    A handover on the day of an appeal's filing counts as made before that appeal.
+    A disclosure on the day of an appeal's filing counts as made before that appeal.
     """
     appeals = [appeal for appeal in progress.appeals if appeal.outcome_id in (None, row.outcome_id)]
     ruled = [appeal for appeal in appeals if appeal.ruled_on and appeal.ruled_on <= row.executed_on]
@@ -92,9 +95,9 @@ def _finished(title: str, row: Execution) -> Step:
 
 
 def with_originals_in_handover(steps: list[Step]) -> list[Step]:
-    """Return the steps with the step for attaching originals merged, as links, into the handover step.
+    """Return a request's steps with "attach the originals" reduced to links in the step that hands over the copies.
 
-    Copies that are made on paper need no step of their own.
+    Originals are attached for redacting on screen, and copies that are redacted on paper need no such step.
     """
     present = next((step for step in steps if step.code in (StepCode.SEND, StepCode.EXECUTE) and step.button), None)
     copies = next((step for step in steps if step.code == StepCode.ORIGINALS), None)
@@ -159,7 +162,10 @@ def _posting(progress: RequestProgress, plan: HandoverPlan, step: Step, other_ev
 
 
 def _payment_wait(progress: RequestProgress, plan: HandoverPlan, wait: RequestWait) -> RequestWait:
-    """Return the pending event for a payment, turned into the office's task if the requester was not told the cost."""
+    """Return the step's wait for the requester to pay for copies.
+
+    If the requester has not been told the cost, it becomes the privacy office's task to tell them.
+    """
     slip = progress.links("費用のお知らせを印刷", "print_cost_notice", plan.outcome.pk) if plan.unpaid else []
     if plan.is_cost_told is not False:
         return replace(wait, events=[*slip, *wait.events])

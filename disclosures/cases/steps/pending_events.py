@@ -13,9 +13,9 @@ from nerima_core.web.steps import PendingEvent, Step, blocking_step, current_ste
 
 @dataclass(frozen=True, kw_only=True)
 class RequestWait(PendingEvent):
-    """An outside event that a request is waiting for.
+    """An outside event that a disclosure request is waiting for, such as the requester's visit.
 
-    `state` is its status label. `verb` is the office's task once `until` has passed, or at once if `is_task`.
+    `state` is its status label. `verb` names what the office must do once `until` has passed, or at once if `is_task`.
     `owed_since` is the target day of such an immediate task.
     """
 
@@ -34,9 +34,9 @@ def current_wait(steps: Sequence[Step]) -> RequestWait | None:
 
 
 def with_work_first(steps: list[Step], today: date) -> list[Step]:
-    """Return the steps with the waiting ones marked optional, if the office has other work to do on the request.
+    """Return a disclosure request's steps, with those that only wait marked optional if the office has other work.
 
-    A referral (照会) and the closing do not count as such work.
+    Referring the request to a department (照会) and closing it do not count as such work.
     """
     others = [
         step

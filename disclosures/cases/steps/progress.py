@@ -31,7 +31,7 @@ def day_text(day: date) -> str:
 
 
 class RequestProgress:
-    """A request's rows and the user's allowed actions, with helpers for building its steps, buttons and links."""
+    """A disclosure request's related rows and the user's allowed actions, for building its page's steps and links."""
 
     def __init__(self, case: DisclosureRequest, may: Collection[str], today: date, compares: bool = True) -> None:
         """Load the request's rows. `may` has the actions that the user is allowed.
@@ -72,7 +72,10 @@ class RequestProgress:
         return [StepLink(label, self._url(action, *rows))] if action in self.may else []
 
     def subjects(self, kind: LetterKind, **rows: object) -> list[Subject]:
-        """Return the subjects of the letters of `kind` that can be written about `rows`, one per organ (実施機関)."""
+        """Return a `Subject` (what a letter is about) for each letter of `kind` that can be written about `rows`.
+
+        There is one for each public body (実施機関) that writes such a letter.
+        """
         return [one for one in self._subjects if one.kind == kind and rows.items() <= one.rows.items()]
 
     def letter(self, subject: Subject, status: PaperStatus) -> Letter | None:

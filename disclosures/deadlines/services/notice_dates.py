@@ -34,9 +34,10 @@ _ALREADY_TOLD: dict[str, str] = {
 
 
 def apply_sending_date(letter: Letter, day: date | None, actor: Actor) -> None:
-    """Record that what the letter announces takes effect on `day`, and recalculate the deadline. None marks it unsent.
+    """Date a correction request, third-party hearing or deadline extension by `day`, when its letter was sent.
 
-    The request must be locked. Raises WrongTerm or ValidationError.
+    The disclosure request's deadline is recalculated. None marks the letter unsent. The request must be locked. Raises
+    WrongTerm or ValidationError.
     """
     case, action = letter.case, "record_sending"
     if row := letter.correction or letter.third_party:
@@ -106,10 +107,10 @@ def _renew(
 
 
 def _may_replace_period(row: RequestCorrection, due_on: date) -> bool:
-    """Return whether the correction's deadline may be set to `due_on`.
+    """Return whether the deadline for the requester to correct their request (補正) may be set to `due_on`.
 
-    A deadline that the requester was told can only be extended. A renewed one that is not notified yet can be
-    corrected.
+    A deadline that the requester was told can only be extended. A renewed one that is not notified yet can be changed
+    freely.
     """
     if row.due_on is None or due_on > row.due_on:
         return True
@@ -121,9 +122,10 @@ def _may_replace_period(row: RequestCorrection, due_on: date) -> bool:
 
 
 def enter_term(case: DisclosureRequest, kind: str, day: date, sends_later: bool, *, is_new_end: bool) -> None:
-    """Set the date of an extension or mass notice (84条) on the locked request, without saving.
+    """Set the date on which a locked disclosure request's deadline was extended, without saving.
 
-    Raises DomainError if a letter that was already issued would contradict the change.
+    `kind` selects an ordinary extension or the special one for very large requests (84条). `sends_later` means that its
+    letter is not sent yet. Raises DomainError if a letter that was already issued would contradict the change.
     """
     has_left, since = date_if_sent(case, TERMS[kind]) is not None, case.term_entered_on or day
     setattr(case, TERMS[kind], day)
@@ -137,9 +139,10 @@ def enter_term(case: DisclosureRequest, kind: str, day: date, sends_later: bool,
 
 
 def require_unissued(letters: QuerySet[Letter]) -> None:
-    """Raise DomainError if any of the letters is issued and in force.
+    """Raise DomainError if any of a request's `letters` is issued and in force.
 
-    Such a letter would be taken for the notice of a change that it does not mention.
+    It is called before a date that they announce is changed: such a letter would be taken for the notice of a change
+    that it does not mention.
     """
     if any(letter.stage in IN_FORCE for letter in letters):
         raise DomainError(

@@ -85,7 +85,7 @@ class FieldRow:
 
 @dataclass(frozen=True)
 class DocumentRow(FieldRow):
-    """A document's fields and withheld parts in the answer form.
+    """One document's fields and withheld parts, in a department's answer about a disclosure request.
 
     `attached` names the originals sent with an earlier answer.
     """
@@ -95,7 +95,7 @@ class DocumentRow(FieldRow):
 
 
 class AnswerForm(TwoColumnForm):
-    """The form on which a department answers a referral.
+    """The form on which a department tells the office which requested documents it holds, and what to withhold.
 
     Its fields have names such as document-1-title and document-1-part-2-reason. Saving a draft (一時保存) requires none
     of them.
@@ -144,7 +144,10 @@ class AnswerForm(TwoColumnForm):
         return values | {"lock": referral.lock}
 
     def _row_numbers(self) -> dict[int, list[int]]:
-        """Return a dict from document number to part numbers, with the rows in use followed by spare rows."""
+        """Return a dict from each document's row number in the form to the row numbers of its withheld parts.
+
+        At both levels, the rows in use are followed by spare blank rows.
+        """
         values = self.data if self.is_bound else self.initial
         names = [name for name in values if values.get(name)] + list(self.files)
         used: dict[int, set[int]] = {file.number: set() for file in self.kept_files}

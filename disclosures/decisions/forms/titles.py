@@ -14,7 +14,10 @@ _MOST_NAMES = 10
 
 
 class CheckedTitlesField(forms.MultipleChoiceField):
-    """A checkbox for confirming each document title. The service, not this field, enforces which must be checked."""
+    """Checkboxes that confirm, per document, that its title reveals nothing withheld from the disclosure requester.
+
+    The service, not this field, enforces which must be checked.
+    """
 
     def __init__(self) -> None:
         super().__init__(
@@ -28,9 +31,7 @@ class CheckedTitlesField(forms.MultipleChoiceField):
         self.choices = [(title_key(document), _label(document)) for document in documents]
 
     def valid_value(self, value: str) -> bool:
-        """Accept any value. A check for a title that has since been edited is not an error; it just
-        confirms nothing.
-        """
+        """Accept any value. A tick for a document title that was edited since is no error; it just confirms nothing."""
         return True
 
 

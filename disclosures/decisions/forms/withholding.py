@@ -18,7 +18,7 @@ from nerima_core.printing.prose.placeholders import TO_FILL
 
 @dataclass(frozen=True)
 class PhraseHint:
-    """A hint for a standard phrase: its `sentence`, and the `facts` that the user should add after it.
+    """The hint shown when a standard reason for withholding is chosen: its `sentence`, and the `facts` to add to it.
 
     `number` ties the hint to the choice that reveals it.
     """
@@ -31,7 +31,7 @@ class PhraseHint:
 
 
 class GroundChoices:
-    """The legal grounds and standard phrases available to one request, keyed by their form values."""
+    """The legal grounds and standard reasons (文例) for withholding information on one request, keyed by form value."""
 
     def __init__(self, case: DisclosureRequest) -> None:
         self.case = case
@@ -41,7 +41,7 @@ class GroundChoices:
 
     @property
     def labels(self) -> dict[str, str]:
-        """A dict from form value to label, listing each ground followed by its standard phrases."""
+        """A dict from form value to label, listing each legal ground for withholding and then its standard reasons."""
         labels = {}
         for key, ground in self.grounds.items():
             labels[key] = str(ground)
@@ -51,9 +51,10 @@ class GroundChoices:
         return labels
 
     def hints(self) -> list[PhraseHint]:
-        """Return a hint for each standard phrase.
+        """Return a hint for each standard phrase (文例) that gives a reason for withholding part of a document.
 
-        Hints beyond the number that the stylesheet supports are revealed together.
+        CSS reveals a hint when its phrase is chosen. Hints beyond the number that the stylesheet supports are revealed
+        together.
         """
         hints = []
         for number, (key, phrase) in enumerate(self.phrases.items(), start=1):
@@ -68,9 +69,10 @@ class GroundChoices:
         return hints
 
     def held(self, part: str, chosen: str, reason: str) -> Held:
-        """Build a withheld part from the form's values. Raises ValidationError if it has no reason.
+        """Build a withheld part of a document from the form's values. Raises ValidationError if it has no reason.
 
-        A `chosen` phrase supplies its ground, and its text unless `reason` already contains it.
+        `chosen` is the key of a legal ground or of a standard reason (文例). The latter supplies its ground, and its
+        text unless `reason` already contains it.
         """
         phrase = self.phrases.get(chosen)
         ground = phrase.ground if phrase else self.grounds.get(chosen)

@@ -38,10 +38,10 @@ def compose_decision(
     on: date,
     decided_on: date | None = None,
 ) -> Outcome:
-    """Return the request's draft decision with these values, validated but unsaved.
+    """Return the disclosure request's draft decision with these values, validated but unsaved. `on` is today.
 
-    Without `decided_on` it keeps its date, at first the day on which it was begun.
-    Raises DomainError, WrongDay or ValidationError.
+    Without `decided_on`, an existing draft keeps its date and a new one is dated `on`. Raises DomainError, WrongDay or
+    ValidationError.
     """
     deciding.check_decision(case, kind, decided_on or on, scope, reason, particulars, on)
     draft = prefetches.copied(draft_of(case) or Outcome(is_draft=True, decided_on=on), case)
@@ -73,7 +73,7 @@ def draft_decision(case: DisclosureRequest, *, on: date, actor: Actor, **values:
 
 
 def why_undecidable(draft: Outcome, on: date) -> str:
-    """Return a message if the request has changed so that the draft could not be finalized on the day `on`, else ""."""
+    """Return why a disclosure request's draft decision can no longer be finalized on the day `on`, or "" if it can."""
     if draft.is_as_wished and (draft.case.wished_on or date.max) < on:
         return "請求者の希望する日を経過しました。"
     try:
@@ -86,9 +86,10 @@ def why_undecidable(draft: Outcome, on: date) -> str:
 
 
 def make_decision(draft: Outcome, day: date, on: date, actor: Actor, *, follows_approval: bool) -> Outcome:
-    """Finalize the draft as the decision dated `day`. The request must be locked.
+    """Finalize a disclosure request's draft decision, dated `day`. `on` is today. The request must be locked.
 
-    Raises DomainError, WrongDay or ValidationError.
+    `follows_approval` records that the decision takes its date from its letter's approval (決裁). Raises DomainError,
+    WrongDay or ValidationError.
     """
     scope, documents = _scope_of(draft), _check(draft, day, on)
     values = {"is_draft": False, "draft_scope": {}, "decided_on": day, "follows_approval": follows_approval}

@@ -37,9 +37,9 @@ class DocumentsMixin(PreparedCopyMixin):
     leaves_some = False  # whether some due document is not preselected
 
     def offer_documents(self, method: str) -> None:
-        """Add the document checkboxes, preselect the due documents, and suggest their counts and cost.
+        """Add a checkbox for each disclosed document, preselect those due for handover, and suggest counts and cost.
 
-        If some of them have an approved copy, only those and the recordings on disc are preselected.
+        If some of the due documents have an approved copy, only those and the recordings on disc are preselected.
         """
         self.disclosed = {str(row.document.pk): row for row in self.plan.documents}
         ready = {str(draft.document.pk) for draft in self.drafts if not draft.why_not_deliverable()}
@@ -100,7 +100,7 @@ class DocumentsMixin(PreparedCopyMixin):
         return self.plan.copy_cost(method, [self.disclosed[key] for key in keys], quantity)
 
     def recount(self) -> None:
-        """Recalculate the suggested counts and fee after the user has changed the documents, numbers or method.
+        """Recalculate the sheet counts and fee for handing over copies, after the documents, numbers or method changed.
 
         Raises ValidationError if the new figures must be shown to the user before saving.
         """
@@ -156,6 +156,6 @@ class DocumentsMixin(PreparedCopyMixin):
         return max((fee or 0) + cost - priced, 0) if is_recounted and priced else fee
 
     def chosen_documents(self) -> dict[str, object]:
-        """Return the service's `documents` and `is_repeated` arguments from the cleaned data."""
+        """Return the `documents` to hand over, and `is_repeated` (some are handed over again), as keyword arguments."""
         chosen = [self.disclosed[key].document for key in self.cleaned_data.get("documents", ())]
         return {"documents": chosen, "is_repeated": self.cleaned_data.get("is_repeated", False)}

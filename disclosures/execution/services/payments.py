@@ -85,9 +85,9 @@ def remove_payment(payment: Payment, *, reason: str, actor: Actor) -> Payment:
 
 @transaction.atomic
 def remove_execution(execution: Execution, *, reason: str, actor: Actor, keeps_payment: bool) -> Execution:
-    """Revoke a recorded disclosure (開示の実施). Separately recorded payments remain.
+    """Revoke the record that documents were disclosed (開示の実施). Separately recorded payments remain.
 
-    Money that was entered on the execution itself is kept, as a new Payment, only if `keeps_payment` is true.
+    A fee that was entered as paid on that record itself is kept, as a new Payment, only if `keeps_payment` is true.
     """
     action = "remove_execution"
     execution = take_back(locked_row(execution, actor, action), actor, action, reason)

@@ -9,16 +9,19 @@ from nerima_core.history.write_context import Actor
 
 
 def pay_rest(execution: Execution, kind: str, paid_on: date, actor: Actor, action: str) -> None:
-    """Record an execution's outstanding amount as received or waived. The caller must have locked the request."""
+    """Record what is still owed for a disclosure that was carried out (開示の実施) as received or waived, by `kind`.
+
+    The caller must have locked the disclosure request.
+    """
     if owed := Account(execution.outcome).settlements[execution].owed:
         values = {"execution": execution, "kind": kind, "amount": owed, "paid_on": paid_on}
         write(Payment(case=execution.case, outcome=execution.outcome), actor, action, values, {})
 
 
 def settle(outcome: Outcome, actor: Actor, action: str, reason: str = "") -> Account:
-    """Update the fee and payment date of a decision's executions from its payments, and return the Account.
+    """Update the fee and payment date of each disclosure carried out (開示の実施) under a decision, from its payments.
 
-    Lists, tasks and the yearly figures read these stored values.
+    Return the decision's Account of charges and payments. Lists, to-dos and the yearly figures read the stored values.
     """
     account = Account(outcome)
     for execution, settlement in account.settlements.items():

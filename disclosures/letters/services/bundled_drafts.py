@@ -40,10 +40,9 @@ def draft_companions(letter: Letter, *, actor: Actor) -> list[Letter]:
 
 @contextmanager
 def companions_dated(lead: Letter, actor: Actor, action: str) -> Iterator[None]:
-    """Wrap the write that records a consultation (諮問) or ruling (裁決), and then put its date into the bundled
-    drafts.
+    """Wrap the recording of an appeal's consultation (諮問) or ruling (裁決), then put its date into related drafts.
 
-    The drafts keep their approval.
+    These are the draft letters that go for approval together with `lead`. They keep their approval.
     """
     drafts = approval_bundles.sibling_drafts(lead, approval_bundles.COMPANIONS[lead.kind])
     drafted_before = {draft.pk: _drafted(draft) for draft in drafts}
@@ -65,9 +64,9 @@ def _drafted(letter: Letter) -> Words:
 
 
 def _fill_in_day(letter: Letter, appeal: Appeal, words: Words) -> None:
-    """Replace the stand-in for the ruling or consultation date with the real date, in a draft's text and snapshot.
+    """Replace the placeholder for an appeal's ruling or consultation date with the real date in a draft letter.
 
-    This also covers lines that the writer has reworded.
+    Both its text, including lines that the writer has reworded, and its stored facts are updated.
     """
     if letter.kind == LetterKind.DECISION:
         name = "ruled_on"

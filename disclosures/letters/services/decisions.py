@@ -98,9 +98,9 @@ def _redrafted(appeal: Appeal, kind: LetterKind, actor: Actor) -> Appeal:
 
 
 def follow_approval(letter: Letter, dispatch: Dispatch, on: date, actor: Actor) -> bool:
-    """Update the decision or ruling after its letter's approval was given, returned or corrected.
+    """Update a disclosure decision or an appeal's ruling after its letter was approved (決裁) or sent back.
 
-    Return whether the letter itself changed. The caller must have locked it.
+    This also follows a corrected approval. Return whether the letter itself changed. The caller must have locked it.
     """
     outcome, day = letter.outcome, dispatch.approved_on
     if letter.kind == LetterKind.RULING and letter.appeal:

@@ -146,8 +146,10 @@ def _require_sendable(letter: Letter, before: date | None, now: date | None) -> 
 
 
 def _require_no_dependent_step(letter: Letter, was: date, day: date | None) -> None:
-    """Raise ValidationError if a later step prevents moving the notification date from `was` to `day`
-    (None clears it).
+    """Raise ValidationError if a letter's notification date cannot move from `was` to `day` (None clears it).
+
+    It cannot move past an event that followed the notification, such as an appeal, and cannot be cleared on a closed
+    request.
     """
     later: list[tuple[str, date | None]] = []
     if letter.kind == LetterKind.DECISION and letter.outcome:

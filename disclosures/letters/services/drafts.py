@@ -44,10 +44,10 @@ HEADER_FIELDS = ("to_postcode", "to_address", "to_name", "issuer", "lead")
 
 @transaction.atomic
 def draft_letter(case: DisclosureRequest, *, about: str, paper_day: date, actor: Actor) -> Letter:
-    """Create a draft letter (通知書等の下書き) for the Subject whose key is `about`, or return the existing draft.
+    """Create a draft letter (通知書等の下書き) for a disclosure request, or return the existing draft.
 
-    If an earlier letter came back undelivered, the new draft replaces it.
-    Raises NothingToNotify, DomainError, WrongDay, NoLayout or ValidationError.
+    `about` is the `Subject.key` of what the letter notifies, such as "decision-12". If an earlier letter came back
+    undelivered, the new draft replaces it. Raises NothingToNotify, DomainError, WrongDay, NoLayout or ValidationError.
     """
     case = locked(case, actor, "draft_letter")
     subject = _subject(case, about)
@@ -113,7 +113,8 @@ def redraft_letter(letter: Letter, *, actor: Actor) -> Letter:
 def draft_correction(old: Letter, sentence: str, on: date, actor: Actor) -> Letter:
     """Create a draft dated `on` that replaces the issued letter `old` and keeps its edits. Used by `correct_dispatch`.
 
-    `sentence` is put before the lead. Periods still count from `old`, unless that came back undelivered.
+    `sentence` is put before the opening paragraph. Deadlines still count from the date of `old`, unless that came back
+    undelivered.
     """
     case = locked(old.case, actor, "draft_letter")
     subject = next((one for one in subjects_of(case) if one.is_told_by(old) and one.organ == old.organ), None)
@@ -243,7 +244,10 @@ def move_day(letter: Letter, words: Words, day: date) -> None:
 
 
 def date_for_issue(letter: Letter, words: Words, day: date) -> None:
-    """Change a draft's date as `move_day` does, and also postpone its visit dates. For a date that no user entered."""
+    """Redate a draft letter as `move_day` does, and also postpone the dates on which it offers a visit.
+
+    Use it for a date that no user entered.
+    """
     since = letter.paper_day
     offered = notified_values_in(words, since).offered_days
     move_day(letter, words, day)
@@ -251,7 +255,10 @@ def date_for_issue(letter: Letter, words: Words, day: date) -> None:
 
 
 def _extend_offer(words: Words, day: date, old_deadline: date, new_deadline: date) -> None:
-    """Extend the last visit date to the new application (申出) deadline, if it reached the old deadline."""
+    """Extend the last date on which a letter offers a visit to the requester's new deadline to apply (申出).
+
+    It is extended only if it was on or after both the old deadline and `day`.
+    """
     last_day = values.day_in(words, "last_day")
     if last_day and max(day, old_deadline) <= last_day < new_deadline:
         values.enter(words, "last_day", new_deadline.isoformat())
@@ -302,7 +309,11 @@ def _undelivered_letter(case: DisclosureRequest, subject: Subject) -> Letter | N
 
 
 def _counted_days(letter: Letter, words: Words) -> dict[str, date | None]:
-    """Return the letter's computed dates by value name: `apply_by`, `execute_on` and `rebut_by`."""
+    """Return the letter's computed dates by placeholder name.
+
+    `apply_by` is the deadline to apply for the disclosure, `execute_on` the disclosure day told to a third party, and
+    `rebut_by` the proposed deadline for a reply.
+    """
     since = counted_from(letter, words)
     first = (
         objection_period.execution_day(letter, objection_period.waits_since(letter))

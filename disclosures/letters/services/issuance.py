@@ -203,7 +203,7 @@ def _check_day(letter: Letter) -> None:
 
 
 def _require_notifiable_letter(letter: Letter, on: date, actor: Actor, *, checks_step: bool) -> None:
-    """Raise unless the letter's date is valid and its subject still exists.
+    """Raise unless the letter's date is valid and the decision or step that it notifies still stands.
 
     With `checks_step`, also raise the errors that recording the notification on the letter's date would raise.
     """

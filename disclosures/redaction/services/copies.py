@@ -42,7 +42,7 @@ WAIVED = "写しの確認の方針により、別の職員の確認を省略"
 
 
 class CopyOutdated(DomainError):
-    """Raised when the redaction or the decision has changed since the copy was submitted or displayed."""
+    """Raised when the redaction or the disclosure decision changed after a redacted copy was submitted or shown."""
 
     def __init__(self) -> None:
         super().__init__(
@@ -80,7 +80,7 @@ def submit_copy(document: Document, *, actor: User) -> None:
 def burn_copy(document: Document, fingerprint: int, maker: User, report: Callable[[int, int], None]) -> None:
     """Generate, examine and store the next version of the document's redacted copy.
 
-    Raises Changed if the redaction does not match `fingerprint`, and UnfitCopy if the PDF has hidden content.
+    Raises CopyOutdated if the redaction does not match `fingerprint`, and UnfitCopy if the PDF has hidden content.
     """
     draft = RedactionState(document)
     if draft.fingerprint != fingerprint:
@@ -107,9 +107,10 @@ def burn_copy(document: Document, fingerprint: int, maker: User, report: Callabl
 
 @transaction.atomic
 def approve_copy(document: Document, *, digest: str, actor: User, reasons: int) -> Copy:
-    """Approve the copy whose file has `digest` (写しの承認).
+    """Approve the document's redacted copy whose file has `digest` (写しの承認).
 
-    `reasons` is the number of confirmed findings that the page showed. Raises Changed or DomainError.
+    `reasons` is how many findings from the comparison with the original the page showed as confirmed; approval fails if
+    there are more now. Raises CopyOutdated or DomainError.
     """
     draft = RedactionState(locked(document, actor, "approve_copy"))
     copy = shown_copy(draft, digest)
@@ -176,16 +177,17 @@ def download_handed_copy(document: Document, *, version: int | None, actor: User
 
 
 def shown_copy(draft: RedactionState, digest: str) -> Copy:
-    """Return the document's current copy. Raises Changed unless its digest is `digest`, which the page showed."""
+    """Return the document's current redacted copy. Raises CopyOutdated unless it has the `digest` the page showed."""
     if draft.pending is None or draft.pending.digest != digest:
         raise CopyOutdated
     return draft.pending
 
 
 def notify_checkers(draft: RedactionState, words: str, *, but: User | None = None, once: bool = False) -> None:
-    """Notify every user who may approve the copy, except `but`. The message is the request's name followed by `words`.
+    """Notify every user who may approve the redacted copy, except `but`.
 
-    With `once`, skip users who have the same message unread.
+    The message is the disclosure request's number followed by `words`. With `once`, skip users who have the same
+    message unread.
     """
     text = f"開示等請求（{draft.case.number}）{words}"
     told = set(Notice.objects.filter(text=text, read_at=None).values_list("user", flat=True) if once else ())

@@ -81,7 +81,10 @@ class Edit:
         entry.save_as(self.actor, action=self.action)
 
     def write(self) -> None:
-        """Write the queued rows without an undo record, increase the pages' versions, and recheck finished copies."""
+        """Save this redaction edit's queued rows without an undo record, and increase the changed pages' lock numbers.
+
+        If the redactions changed, also check finished copies and sent letters for newly withheld words.
+        """
         copies = finished_copies(self.case)
         known = hidden_words(self.case) if copies or self.case.exposure_found_on else set()
         rows = [row for row, _, _ in self._changes]

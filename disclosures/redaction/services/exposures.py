@@ -31,10 +31,10 @@ def record_exposures(
     in_copies: Iterable[Exposure] = (),
     released: Collection[str] = (),
 ) -> None:
-    """Store any new exposures of withheld words in the request's sent letters or in `in_copies`.
+    """Record any new cases in which a withheld word was already sent out, in the request's letters or `in_copies`.
 
-    The caller must have locked the request. A pending exposure is dropped only if its word is among the `released`
-    words, whose box was just removed. Renaming the document or removing its original does not recall the letter.
+    The caller must have locked the request. An open case is dropped only if its word is among the `released` words,
+    whose redaction box was just removed. Renaming the document or removing its original does not recall the letter.
     """
     stored = Exposures.of(case)
     kept = [entry for entry in stored.pending if not any(_is_part(entry.word, word) for word in released)]
@@ -54,9 +54,10 @@ def _is_part(part: str, word: str) -> bool:
 def settle_exposures(
     case: DisclosureRequest, *, settlement: str, text: str, seen: int, on: date, actor: Actor
 ) -> DisclosureRequest:
-    """Mark the request's pending exposures as resolved, and record the action taken in a case note (対応記録).
+    """Close the open cases of withheld words that were already sent out for a request, and note the action taken.
 
-    `seen` is the number of exposures that the page showed. Raises DomainError or ValidationError.
+    The note is a case note (対応記録). `seen` is the number of such cases that the page showed. Raises DomainError or
+    ValidationError.
     """
     case = locked(case, actor, SETTLE)
     stored = Exposures.of(case)

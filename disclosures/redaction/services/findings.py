@@ -29,9 +29,10 @@ _ACTION = "confirm_findings"
 def confirm_findings(
     document: Document, *, digest: str, codes: Collection[str], reason: str, adds_page: bool, actor: User
 ) -> None:
-    """Accept the copy's findings with these `codes` for `reason` (照合結果の確認).
+    """Accept, for `reason`, possible leaks or losses found by comparing a redacted copy with its original.
 
-    With `adds_page`, their texts are instead attached as an extra original, to be redacted like any other. Otherwise an
+    `codes` selects these findings (照合結果の確認), and `digest` identifies the copy that the user saw. With
+    `adds_page`, their texts are instead attached as an extra original, to be redacted like any other. Otherwise an
     approved copy needs approval again. Raises Changed, DomainError or ValidationError.
     """
     draft = RedactionState(locked(document, actor, _ACTION))
@@ -53,7 +54,10 @@ def confirm_findings(
 
 
 def finished_copies(case: DisclosureRequest) -> list[Copy]:
-    """Return the request's copies that are approved or handed over, which a new mark may affect."""
+    """Return a disclosure request's redacted copies that are approved or handed over.
+
+    A redaction added later may affect them.
+    """
     rows = case.copies.filter(Q(state=CopyState.APPROVED) | HANDED).distinct()
     return list(rows.select_related("document__outcome"))
 
@@ -61,9 +65,10 @@ def finished_copies(case: DisclosureRequest) -> list[Copy]:
 def recheck_copies(
     copies: Sequence[Copy], words: Collection[tuple[str, str]], marked: Collection[int], actor: Actor, action: str
 ) -> list[Exposure]:
-    """Reopen the approved copies that new marks affect, and return the exposures in copies already handed over.
+    """Send the approved copies that new redactions affect back for approval, and return what has already leaked.
 
-    `words` are the newly withheld words, and `marked` the ids of the pages that got a new box.
+    The leaks are the newly withheld items that are visible in copies already handed over; the checkers are notified of
+    them. `words` are the newly withheld words, and `marked` the ids of the pages that got a new black box.
     """
     exposures = []
     for copy in copies:

@@ -39,7 +39,7 @@ def add_mark(document: Document, *, page: int, box: Box, turn: int, part: int | 
 
 @transaction.atomic
 def mark_whole_page(document: Document, *, page: int, part: int | None, actor: Actor) -> None:
-    """Black out a whole page under the withheld part `part`."""
+    """Black out a whole page of a document. `part` is the key of the withheld part (不開示部分) that justifies it."""
     edit = Edit(document, actor, "mark_whole_page")
     row = edit.page(page)
     boxes = [Box(0, 0, *size_of(row))]
@@ -87,8 +87,9 @@ def mark_words(document: Document, *, words: str, hits: Collection[str], part: i
 
 @transaction.atomic
 def mark_findings(document: Document, *, digest: str, cover: Collection[str], part: int | None, actor: User) -> int:
-    """Black out the copy's findings whose codes are in `cover`, start generating a new copy, and return
-    their number.
+    """Black out the places flagged by the check of a redacted copy, start a new copy, and return their number.
+
+    `cover` has the codes of the findings to black out.
     """
     edit = Edit(document, actor, "mark_findings")
     shown_copy(edit.draft, digest)
@@ -125,10 +126,11 @@ def accept_marks(
     part: int | None,
     actor: Actor,
 ) -> None:
-    """Accept `marks`, or all marks left by the changed part `former`, as redactions of the withheld part `part`.
+    """Accept redaction marks, and assign them to the withheld part (不開示部分) whose key is `part`.
 
-    A suggestion in another document gets that document's part with the same wording and ground. If there is none, it
-    stays undecided.
+    These are `marks`, or all those of `former`, a withheld part that was since changed or removed. A suggestion in
+    another document gets that document's part with the same wording and legal ground. If there is none, it stays
+    undecided.
     """
     edit = Edit(document, actor, "accept_marks")
     _require_part(edit, part)
@@ -148,9 +150,10 @@ def accept_marks(
 def reject_marks(
     document: Document, *, page: int, lock: int, marks: Collection[int], former: int | None, actor: Actor
 ) -> None:
-    """Reject `marks`, or all marks left by the changed part `former`, so that they are not blacked out.
+    """Reject redaction marks, so that their places are not blacked out.
 
-    Suggestions and marks of a changed part stay visible to the checker as rejected. A hand-drawn box is simply deleted.
+    These are `marks`, or all those of `former`, a withheld part (不開示部分) that was since changed or removed.
+    Suggestions and marks of such a part stay visible to the checker as rejected. A hand-drawn box is simply deleted.
     """
     edit = Edit(document, actor, "reject_marks")
     for mark in _chosen(edit, page, lock, marks, former):
@@ -161,7 +164,10 @@ def reject_marks(
 
 @transaction.atomic
 def edit_original_page(document: Document, *, page: int, lock: int, values: dict[str, Any], actor: Actor) -> None:
-    """Change a page's settings. `values` may have `turn`, `is_excluded`, `tone` and `is_checked`."""
+    """Change the settings of one page of a document that is being redacted.
+
+    `values` may have `turn` (rotation in degrees), `is_excluded`, `tone` (the copy's colour mode) and `is_checked`.
+    """
     edit = Edit(document, actor, "edit_original_page")
     row = edit.page(page, lock)
     if values.get("is_checked"):
@@ -189,7 +195,7 @@ def _require_part(edit: Edit, part: int | None) -> None:
 
 
 def _add_marks(edit: Edit, page: OriginalPage, contents: Sequence[Content], part: int | None) -> None:
-    """Add an accepted mark for each of `contents`, and accept the suggestions that it covers.
+    """Add an accepted redaction mark to the page for each of `contents`, and accept the suggested marks under it.
 
     Duplicates are skipped.
     """
@@ -220,9 +226,10 @@ def _contains_all(boxes: Sequence[Box], others: Sequence[Box]) -> bool:
 
 
 def _chosen(edit: Edit, page: int, lock: int, pks: Collection[int], former: int | None) -> list[Mark]:
-    """Return the marks to act on: those with the ids `pks`, or all those left by the changed part `former`.
+    """Return the redaction marks to act on: those with the ids `pks`, or all accepted ones of the part `former`.
 
-    `lock` guards only one page, so marks on other pages must still be undecided suggestions, or Overtaken is raised.
+    `former` is the key of a withheld part (不開示部分) that has since been changed or removed. `lock` guards only one
+    page, so marks on other pages must still be undecided suggestions, or StaleRedaction is raised.
     """
     edit.page(page, lock)
     if former is not None:

@@ -30,7 +30,7 @@ def add_withheld_part(document: Document, *, held: Held, actor: Actor) -> int:
 
 @transaction.atomic
 def edit_withheld_part(document: Document, *, row: int, seen: int, held: Held, actor: Actor) -> int:
-    """Update a withheld part, keep its marks attached, and return its new key.
+    """Update an item of information to withhold (不開示部分), keep its redaction boxes, and return its new key.
 
     `seen` is the `version_of` value that the form showed.
     """
@@ -49,7 +49,10 @@ def edit_withheld_part(document: Document, *, row: int, seen: int, held: Held, a
 
 @transaction.atomic
 def remove_withheld_part(document: Document, *, row: int, actor: Actor) -> None:
-    """Remove a withheld part. Its marks remain until each is assigned to another part or rejected."""
+    """Remove an item from the document's list of information to withhold (不開示部分).
+
+    Its redaction boxes remain until each is assigned to another item or rejected.
+    """
     edit = Edit(document, actor, "remove_withheld_part")
     _part(edit, row)
     edit.set(Withholding.objects.get(pk=row), is_removed=True)
@@ -71,7 +74,10 @@ def _part(edit: Edit, row: int) -> WithheldPart:
 
 
 def _checked(edit: Edit, held: Held, old: WithheldPart | None) -> tuple[int, dict[str, object]]:
-    """Validate an entered withheld part, and return its key and its encrypted field values."""
+    """Validate an entered item of information to withhold (不開示部分), and return its key and field values.
+
+    Its description and reason are returned encrypted.
+    """
     for field, text in (("part", held.part), ("reason", held.reason)):
         if found := HiddenWords(edit.case).in_text(text):
             message = (

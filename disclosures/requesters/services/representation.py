@@ -22,9 +22,10 @@ _REASON = "代理人の資格喪失の届出によるみなし取下げ（令第
 
 
 def may_lose_authority(case: DisclosureRequest) -> bool:
-    """Return whether a loss of authority can be reported: a representative's disclosure request that has not lapsed.
+    """Return whether it can be recorded that the requester's representative has lost the authority to act for them.
 
-    The request must be under the Act. 令第29条 excludes requests for correction (訂正) and suspension (利用停止).
+    It can for a representative's disclosure request under the Act that has not already lapsed (`lapsed_on`). 令第29条
+    excludes requests for correction (訂正) and suspension (利用停止).
     """
     is_disclosure = case.kind == RequestKind.DISCLOSURE and case.regime == Regime.ACT
     return is_disclosure and case.requester_kind.is_representative and case.lapsed_on is None

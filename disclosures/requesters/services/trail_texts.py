@@ -16,7 +16,10 @@ _LINKS_A_QUERY = 2000
 
 @dataclass
 class _Reader:
-    """A cache of the audit trail's normalized texts, up to the link identified by `sequence` and `digest`."""
+    """A cache of the audit trail's normalized non-ASCII texts, which is searched when a disclosure request is erased.
+
+    `sequence` and `digest` identify the last audit trail entry that was read.
+    """
 
     sequence: int = 0
     digest: str = ""

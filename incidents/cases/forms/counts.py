@@ -27,7 +27,11 @@ _ROW_FIELD = re.compile(r"count_([0-9]{1,3})_(?:kind|what|value|unit|certainty)"
 
 
 class RowKind(models.TextChoices):
-    """What an extra count row represents: a breakdown of persons, another unit, a gross count or the number handled."""
+    """What an extra row in an incident's counts represents.
+
+    That is a subgroup of the persons, a count in another unit, a total that counts repeats (延べ), or the number
+    processed in all, affected or not.
+    """
 
     BREAKDOWN = "breakdown", "人数の内訳"
     OTHER_UNIT = "other", "ほかの単位"
@@ -85,10 +89,10 @@ class CountRow:
 
 
 class CountForm(TwoColumnForm):
-    """A form with fields for an incident's counts, which `add_count_fields` adds.
+    """A form with fields for an incident's numbers of persons and items, which `add_count_fields` adds.
 
-    `cleaned_data` then has the affected figures as "quantities" and the handled ones as "handled". The template of the
-    `persons` field renders all the other count fields.
+    `cleaned_data` then has the numbers affected as "quantities", and the numbers processed in all, affected or not, as
+    "handled". The template of the `persons` field renders all the other count fields.
     """
 
     count_names: Sequence[str] = ()
@@ -146,7 +150,7 @@ class CountForm(TwoColumnForm):
         return [row for row in self.stored_counts if row.counted == counted]
 
     def _entered_figures(self) -> tuple[list[Figure], list[Figure]]:
-        """Return the affected figures and the handled figures.
+        """Return the incident's counts of what was affected, and of all that was handled whether affected or not.
 
         If no count field changed, return them exactly as stored.
         """

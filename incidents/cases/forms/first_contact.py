@@ -25,10 +25,10 @@ _MEANS = (Means.PHONE, Means.VISIT, Means.LETTER, Means.MAIL, Means.OTHER)
 
 
 class FirstContactForm(TwoColumnForm):
-    """A form for whether, how and when the affected persons were first contacted.
+    """A form for whether, how and when the persons affected by an incident were first contacted.
 
     CSS shows the details only if they were contacted, and `told_by` only if the incident originated (発生元) outside
-    the ward.
+    the municipality.
     """
 
     persons_told = forms.ChoiceField(label="本人への連絡", choices=_ANSWERS, required=False, widget=AskingSelect)
@@ -84,7 +84,8 @@ class FirstContactForm(TwoColumnForm):
             self.add_error("told_persons", f"連絡した人数は、対象の人数（{total.words}）以下にしてください。")
 
     def telling(self) -> dict[str, Any] | None:
-        """Return the field values for a `Telling` that records the contact, or None if the persons were not contacted.
+        """Return the values for a `Telling` row, which logs the contact with the affected persons; None if there was
+        none.
 
         Only an explanation, not a mere apology, counts as the notice that the law may require.
         """

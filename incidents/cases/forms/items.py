@@ -22,7 +22,10 @@ class ItemsForm(TwoColumnForm):
     _items_field = ""
 
     def ask_item_change(self, incident: Incident, items_field: str) -> None:
-        """Add the question on the kind of change after `items_field`, if the incident already has data items."""
+        """Add a field after `items_field` that asks how the incident's list of personal data items was changed.
+
+        Nothing is added if the incident has no such items yet.
+        """
         if not incident.data_items or items_field not in self.fields:
             return
         self._items_field = items_field

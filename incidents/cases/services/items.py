@@ -22,9 +22,10 @@ def items_differ(before: str, now: str) -> bool:
 
 
 def count_item_change(incident: Incident, before: str, answer: str) -> None:
-    """Increment the incident's counter of item additions or removals according to `answer`, without saving.
+    """Count an addition to or removal from the incident's list of personal data items, without saving.
 
-    `before` is the previous text of the data items. Raises ValidationError if they changed and there is no answer.
+    `answer` is the `ItemChange` that the user chose, and `before` is the list's previous text. Raises ValidationError
+    if a non-blank list changed and there is no answer.
     """
     if not before.strip() or not items_differ(before, incident.data_items):
         return

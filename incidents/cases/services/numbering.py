@@ -26,8 +26,9 @@ def save_numbered(incident: Incident, actor: Actor, action: str) -> Incident:
 
 
 def receipt_number_of(incident: Incident, actor: Actor, action: str) -> str:
-    """Return the incident's receipt number for a document, first assigning one if an earlier release
-    left it without.
+    """Return the incident's receipt number (受付番号) to print on a document.
+
+    If an earlier version of this application left a reported incident unnumbered, the number is assigned first.
     """
     if not incident.receipt_year and incident.filed_on:
         incident = Incident.objects.select_for_update().get(pk=incident.pk)

@@ -72,8 +72,9 @@ def link_related_incident(row: Incident, *, incident: Incident | None, lock: int
 def review_knowing_day(
     incident: Incident, *, day: date | None, adopts: bool, reason: str, lock: int, actor: Actor
 ) -> Incident:
-    """Count the incident's deadlines from a source case's earlier `day` if `adopts`, or else record why it was not
-    known then.
+    """Settle whether the incident was already known on `day`, the earlier date of a related case.
+
+    If `adopts`, its reporting deadlines count from that day. Otherwise `reason` records why it was not known then.
     """
     incident = lock_and_authorize(incident, actor, "review_knowing_day")
     incident.check_lock(lock)

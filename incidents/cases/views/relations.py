@@ -39,9 +39,10 @@ class LinkIncidentView(ServiceFormView):
         return "事故に関連付けました。" if getattr(result, self.incident_field) else "関連付けを解除しました。"
 
     def get_next_url(self, result: Model) -> str:
-        """Return the incident's URL if a linked case shows that it was known earlier, and the back URL otherwise.
+        """Return the incident's URL if a linked case shows that the incident was known earlier than recorded.
 
-        An earlier date shortens the reporting deadlines, so a warning may be added too.
+        An earlier date shortens the reporting deadlines, so a warning may be added too. Otherwise, or if the user may
+        not view such cases, return the back URL.
         """
         incident = getattr(result, self.incident_field)
         earlier = incident and earlier_day(incident)

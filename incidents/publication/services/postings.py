@@ -62,9 +62,10 @@ def take_down_outdated(papers: QuerySet[Statement], *, reason: str, actor: Actor
 
 
 def post_announced(release: Statement, *, on: date, actor: Actor) -> None:
-    """Post the press release as the user chose when issuing it, unless it is already posted or may not be.
+    """Post a press release on the public pages, because the user chose that when issuing it.
 
-    The check for possible names is skipped, because the user saw them then.
+    Does nothing if it is already posted or may not be. The check for words that look like personal names is skipped,
+    because the user saw them then.
     """
     release = Statement.objects.get(pk=release.pk)
     is_posted = ReleasePosting.objects.filter(statement=release, is_removed=False).exists()

@@ -30,9 +30,9 @@ _HELP: dict[Path, str] = {
 
 
 class PartField(forms.CharField):
-    """A form field for one text of a layout.
+    """A form field for one editable text of a printed form's layout (様式).
 
-    Spaces are significant, because they are part of a printed form's appearance. A line break counts as one character.
+    Spaces are significant, because they are part of the printed appearance. A line break counts as one character.
     """
 
     def to_python(self, value: Any) -> str:
@@ -42,7 +42,7 @@ class PartField(forms.CharField):
 
 
 class LayoutForm(StepForm):
-    """The form for the texts of one layout version and the date from which they apply."""
+    """The form that edits the texts of a printed form's layout (様式), and the date from which they apply."""
 
     lock = forms.IntegerField(widget=forms.HiddenInput)
     valid_from = date_field(
@@ -76,7 +76,9 @@ class LayoutForm(StepForm):
 
     @property
     def new_items(self) -> list[list[BoundField]]:
-        """The bound fields for adding items to the layout, as one list per new item."""
+        """The bound fields of the blank rows in which a user adds items to a printed form's layout, one
+        list per row.
+        """
         return [[self[name] for name in row.values()] for row in self._new_rows() if row]
 
     def places(self) -> list[tuple[str, str]]:
@@ -92,7 +94,7 @@ class LayoutForm(StepForm):
         ]
 
     def typed(self) -> Layout:
-        """Return the layout with the form's current input applied, without validating it."""
+        """Return the printed form's layout (様式) with the user's current input applied, without validating it."""
         texts: dict[Path, Any] = {
             path: self.sheet.part_text(path, self._text(name)) for name, path in self.paths.items()
         }

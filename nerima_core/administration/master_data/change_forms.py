@@ -20,7 +20,7 @@ _CARRIES_ON = {"change": True, "keep": False}
 class ChangeForm(MasterForm):
     """The form that changes a dated setting from a given date, prefilled with the current values.
 
-    If it is opened for an `Occasion`, the fields that the occasion does not concern are collapsed.
+    If it is opened for an `Occasion`, an event such as a new mayor taking office, the unrelated fields are collapsed.
     """
 
     def __init__(self, *, timeline: Timeline, occasion: Occasion | None, **kwargs: object) -> None:

@@ -34,9 +34,9 @@ def index_for(user: User) -> list[tuple[str, list[tuple[Master, bool]]]]:
 
 
 def occasions_for(user: User) -> list[tuple[Occasion, Master, str]]:
-    """Return each occasion for changing a setting, with its master and its form's URL, in display order.
+    """Return (event, master table, form URL) for each event that calls for a settings change, such as a new mayor.
 
-    The URL is empty if the user may not edit that master.
+    They are in display order. The URL is empty if the user may not edit that table.
     """
     found = []
     for master in all_masters().values():
@@ -97,7 +97,8 @@ def state_chip(row: Any, today: date) -> Any:
 
 
 def may_be_ended(master: Master, row: Any, today: date) -> bool:
-    """Return whether the master's rows can be ended and this row has not ended yet.
+    """Return whether this row of a master data table can be given an end date: the table allows it, and none has
+    passed.
 
     An end date that has already passed is corrected in the edit form instead.
     """

@@ -144,10 +144,11 @@ def _check_day(timeline: Timeline, day: date) -> None:
 def _later_rows(
     timeline: Timeline, changes: Mapping[str, object], day: date, carries_on: bool | None
 ) -> list[DatedRow]:
-    """Return the periods after `day` that must also get the changes: those that differ if `carries_on`, else none.
+    """Return a dated setting's periods after `day` that must also get `changes`.
 
-    An unchanged later period undoes the change, which is right for an acting mayor but wrong for a relocated counter.
-    So ValidationError is raised if such periods exist and `carries_on` is None.
+    If `carries_on` is True, these are the ones whose values differ; if False, none. An unchanged later period undoes
+    the change, which is right for an acting mayor but wrong for a relocated counter. So ValidationError is raised if
+    such periods exist and `carries_on` is None.
     """
     rows = [row for row in timeline.rows_after(day) if _differs(row, changes)]
     if rows and carries_on is None:

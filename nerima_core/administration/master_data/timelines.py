@@ -24,9 +24,9 @@ else:
 
 
 def rows_of(master: Master, row: DatedRow) -> QuerySet:
-    """Return all periods of the setting that `row` belongs to, in chronological order.
+    """Return all periods of the dated setting that `row` belongs to, in chronological order.
 
-    If the master has no `series`, the result contains only `row`.
+    `master.series` names the fields that these rows share. If it is None, the result contains only `row`.
     """
     rows: QuerySet = master.model.objects.order_by(F("valid_from").asc(nulls_first=True), "pk")
     if master.series is None:

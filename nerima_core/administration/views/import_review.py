@@ -106,7 +106,7 @@ class ViewImportView(ListView):
         return self.run.found.all()
 
     def paginate(self, rows: Any) -> ListPage:
-        """Paginate the entries. If only a spreadsheet row is requested, show the page that contains its entries."""
+        """Paginate the entries to import. If the URL names a spreadsheet row but no page, show that row's page."""
         if "row" in self.request.GET and not self.request.GET.keys() & {"page", "outcome"} and self.part_at is not None:
             self.request.GET = QueryDict(
                 query_string_with(self.request.GET, page=self.report["parts"][self.part_at][2])[1:]
@@ -154,9 +154,9 @@ class ViewImportView(ListView):
 
     @cached_property
     def here(self) -> str:
-        """The URL of the review page.
+        """The URL of the import's review page.
 
-        Links must spell it out, because a rejected form shows the page at its own URL.
+        Links must not be relative, because after an invalid POST the page is shown at the form's URL.
         """
         return reverse("view_import", args=[self.run.pk])
 
@@ -191,8 +191,9 @@ class ViewImportView(ListView):
         return context
 
     def _page_url(self, link: str) -> str:
-        """Turn a pager link into a URL of this page without a spreadsheet position, so that the position matches the
-        page.
+        """Turn a pager link into a URL of the review page that has no `sheet`, `row` or `range`.
+
+        The part of the spreadsheet that is shown then follows the page of entries.
         """
         return link and self.url(page=QueryDict(link.removeprefix("?"))["page"], sheet="", row="", range="")
 
@@ -310,7 +311,7 @@ class _ReviewStep(ViewImportView):
 
 
 class OperateView(_ReviewStep):
-    """Applies a table operation (表の操作) to the spreadsheet of an import under review."""
+    """Applies or undoes an operation (表の操作) on a cell range of the spreadsheet of an import under review."""
 
     def get_form(self) -> Any:
         return self.operation_form(self.request.POST)

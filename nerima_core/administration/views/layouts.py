@@ -82,7 +82,10 @@ class LayoutListView(ListView):
     ]
 
     def get_queryset(self) -> list[_Row]:
-        """Return a row per layout: invalid ones first and ended ones last, with letters first within each rank."""
+        """Return a row for each document template (様式): invalid ones first, and those no longer in use last.
+
+        Among equals, templates of letters come first.
+        """
         wrong = {one.code for one in invalid_versions(SheetLayout.objects.all())}
         rows = [_Row.of(layout, self.today, is_wrong=layout.code in wrong) for layout in listed(self.today)]
         self.counts = {("state", state): sum(row.state == state for row in rows) for state in _STATES}
@@ -98,7 +101,7 @@ class LayoutListView(ListView):
         return [row for row in rows if row.state == state]
 
     def page_context(self, page: Any) -> dict[str, Any]:
-        """Add the number of layouts that have not been adopted yet."""
+        """Add the number of document templates (様式) whose default wording the office has not accepted yet."""
         return {"defaults": self.counts["state", "default"]}
 
 
@@ -168,7 +171,7 @@ class CreateOwnLetterView(EditLayoutView):
     success_message = "「{result.name}」を追加しました。使用開始日から、開示等請求の通知書等で選択できます。"
 
     def get_object(self) -> SheetLayout:
-        """Return the template layout for custom letters, and show no versions."""
+        """Return the layout from which a new custom letter starts, and empty the page's list of versions."""
         self.versions = []
         return own_letter_pattern(self.today)
 

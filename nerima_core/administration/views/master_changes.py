@@ -44,7 +44,7 @@ class ChangeMasterView(EditMasterView):
 
     @cached_property
     def shown(self) -> DatedRow | None:
-        """The row that the change starts from, or None if the user has yet to choose one.
+        """The setting's dated row that prefills the change form, or None if the user has yet to choose one.
 
         The form posts this row's key, because another row may have come into force since the form was opened.
         """

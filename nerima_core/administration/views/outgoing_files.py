@@ -84,7 +84,9 @@ class ReviewExposuresView(ServiceFormView):
 
 
 def _lines(review: ExposureReview) -> list[Context]:
-    """Return the review's stored exposures, each with a `state` that says how its file is currently released."""
+    """Return the review's list of files that were sent out with hidden content, each with its file's
+    current `state`.
+    """
     uploads = StoredFile.objects.in_bulk([line["file"] for line in review.exposures])
     by_content = {(file.stored.digest, file.stored.purpose): file.state for file in flagged_files(uploads.values())}
     states = {key: by_content.get((stored.digest, stored.purpose), "") for key, stored in uploads.items()}
@@ -99,7 +101,10 @@ def _find(user: User, pk: int) -> StoredFile:
 
 
 def _is_examined(stored: StoredFile) -> bool:
-    """Return whether the file is checked for hidden content itself. A packet is not, because its uploads are."""
+    """Return whether the file itself is checked for hidden content.
+
+    A PDF bound from several uploads is not, because each upload is checked.
+    """
     return needs_inspection(stored) and purposes.get(stored.purpose).bound_from(stored) is None
 
 

@@ -49,8 +49,9 @@ _FORMULA_COST = 10  # nodes charged per character of a shared formula that is tr
 
 
 class _Rich(NamedTuple):
-    """A cell's rich text. `left` is the text without struck-through runs, for a normal and for a
-    struck-through cell.
+    """A cell's rich text, in full (`text`) and without its struck-through parts (`left`).
+
+    `left[0]` applies if the cell's own font is normal, and `left[1]` if it is struck through.
     """
 
     text: str

@@ -57,7 +57,11 @@ class NonCellKind(StrEnum):
 
     @property
     def is_unread(self) -> bool:
-        """Whether this kind of content could not be rendered, so its cell's text may differ from the display."""
+        """Whether this is content that the file reader cannot render, such as a number format or an uncalculated
+        formula.
+
+        The cell's text may then differ from what the original file displays.
+        """
         return self in (NonCellKind.RAISED, NonCellKind.FIELD, NonCellKind.FORMAT, NonCellKind.FORMULA)
 
     @property

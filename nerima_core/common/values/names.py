@@ -96,7 +96,7 @@ def party_name_warning(text: str) -> str:
 
 
 def _parts(text: str) -> dict[str, list[str]]:
-    """Split the text into pieces, and group them under "name", "address", "other" and "rest".
+    """Split a cell that names an organization, and group the pieces under "name", "address", "other" and "rest".
 
     "other" has representatives and numbers. "rest" has unrecognized lines that follow a name and its address.
     """

@@ -62,7 +62,7 @@ def digest_of(dispatch: Dispatch, page: str) -> str:
 
 
 def bundle_digest(dispatch: Dispatch) -> str:
-    """Return the digest of all the pages that the approver of `dispatch` reads."""
+    """Return one hash of the HTML of the document and of those submitted for approval together with it."""
     papers = submitted_with(dispatch, kinds.of(dispatch).get(dispatch.row))
     return digest_of(dispatch, "".join(pages_of(papers)))
 
@@ -112,7 +112,7 @@ class ApprovalState:
 
     @property
     def may_submit(self) -> bool:
-        """Whether the draft's next step is to request approval in the application."""
+        """Whether the draft's next step is to request approval within this application, not outside it."""
         return self.mode == Mode.IN_APPLICATION and self.approval in ("", Approval.RETURNED)
 
     @cached_property

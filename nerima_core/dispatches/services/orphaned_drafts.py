@@ -24,7 +24,7 @@ REASON = "書類の対象が取り消され、または改められたため"
 
 
 def after_write(sender: type[Model], rows: Sequence[Model], **kwargs: object) -> None:
-    """Drop the drafts that the written `rows` have left without a subject.
+    """Drop the draft documents that are about something that the written `rows` have cancelled or replaced.
 
     This receives the `rows_written` signal, so the drafts are dropped in the same transaction.
     """
@@ -35,7 +35,10 @@ def after_write(sender: type[Model], rows: Sequence[Model], **kwargs: object) ->
 
 
 def drop_all() -> None:
-    """Drop all orphaned drafts, including corrections of cancelled documents, that an earlier release left open."""
+    """Drop all draft documents about something cancelled or replaced that an earlier release left open.
+
+    This includes corrections of cancelled documents.
+    """
     for kind in kinds.every():
         for key in kind.orphans(None):
             drop_orphan(kind, key)
@@ -50,9 +53,10 @@ def drop_corrections(cancelled: Iterable[Dispatch]) -> None:
 
 @transaction.atomic
 def drop_orphan(kind: PaperKind, key: int) -> None:
-    """Drop a draft whose subject is gone, clear its approval, and notify the drafter if it had been submitted.
+    """Drop a draft document about something that was cancelled or replaced, and clear its approval.
 
-    A meeting notice (開催通知) has no row of its own, so only its Dispatch is dropped.
+    The drafter is notified if it had been submitted. A meeting notice (開催通知) has no row of its own, so only its
+    Dispatch is dropped.
     """
     row = kind.lock(key)
     if (dispatch := dispatch_for_draft(kind, row)).pk:

@@ -53,7 +53,7 @@ def ask_for_policy() -> None:
 
 @transaction.atomic
 def register_issued() -> None:
-    """Add each issued document that is missing from the register, recording it as sent on its issue date."""
+    """Add each missing document to the register of issued documents (`Dispatch`), as sent on its issue date."""
     with municipality.cache_scope(reads_on_demand=True):
         for kind in kinds.every():
             listed = Dispatch.objects.filter(kind=kind.code, status__in=ISSUED_STATUSES).values("row")

@@ -73,7 +73,10 @@ class IssueMixin(ServiceFormView):
 
     @cached_property
     def standing(self) -> ApprovalState:
-        """The draft's `ApprovalState`. Once the form is valid, it reflects the entered `printed_fields`."""
+        """The approval state of the draft document, as if it were issued with the values entered in `printed_fields`.
+
+        Until the form is valid, the stored values are used instead.
+        """
         return ApprovalState.of(kinds.get(self.paper_kind), self.object, self.typed_options)
 
     @cached_property

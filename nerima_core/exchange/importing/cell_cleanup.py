@@ -35,7 +35,7 @@ _SERIAL_ZERO = date(1899, 12, 30)
 
 
 class CellCleaner:
-    """A cleaner for one block's records, which rekeys their cells from the file's headings to the register's."""
+    """Cleans up the cells of one imported table's rows, and rekeys them from the file's headings to the register's."""
 
     def __init__(self, sources: Sequence[SourceColumn], headings: Headings) -> None:
         self.sources: dict[str, list[SourceColumn]] = {}

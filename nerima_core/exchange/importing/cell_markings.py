@@ -44,7 +44,9 @@ def likenesses(row: SheetRow) -> tuple[str, str]:
 
 
 class Layout:
-    """One sheet of an import, with the markings that say how each of its cells is read.
+    """One sheet of an imported spreadsheet, with how each cell is to be read: as a heading, excluded and so on.
+
+    An `Operation` marks a range of cells in one of these ways. It is detected automatically or chosen by the clerk.
 
     name    the sheet's name, as in `RowLocation.sheet`
     why     the reason why the whole sheet is excluded, or None
@@ -95,7 +97,7 @@ class Layout:
         return LeftOut.HIDDEN if at in self.sheet.hidden_columns else self.reasons.get(number, LeftOut.TITLE)
 
     def propose(self, kind: OperationKind, cells: Range, why: LeftOut = LeftOut.TITLE) -> None:
-        """Mark a range with an automatically detected operation, which the clerk's operations can override."""
+        """Record an automatic guess on how to read a range of cells, such as "heading". The clerk can override it."""
         self.steps.append((Operation(kind, cells, self.name), why, True))
         marks, mask = self.proposed[kind], cells.mask
         for row in self.within(cells):
@@ -144,10 +146,10 @@ class Layout:
                     yield _intersection(area.range_of(number, number), one.range)
 
     def _apply(self, one: Operation) -> None:
-        """Apply one of the clerk's operations to its range.
+        """Mark a range of an imported sheet as the clerk chose: as a heading, as excluded, and so on.
 
-        A cell is a heading, excluded, or part of an entry, so marking it as one overrides the others. But a row or
-        column that the clerk has excluded stays excluded if the range merely crosses it.
+        A cell is a heading, excluded, or data, so marking it as one overrides the others. But a row or column that the
+        clerk has excluded stays excluded if the range merely crosses it.
         """
         self.steps.append((one, LeftOut.CHOSEN, False))
         if one.undoes:
@@ -176,7 +178,7 @@ class Layout:
                     loses[kind][row.number] = loses[kind].get(row.number, 0) & ~mask
 
     def _generalize(self, one: Operation) -> Operation:
-        """Generalize an operation so that it can be applied to the next file of the same shape.
+        """Generalize the clerk's marking of a cell range so that it fits the next imported file of the same shape.
 
         That file will have other rows in these positions, so a fixed range is kept only if it is part of the table's
         structure. Other rows are matched by their content.
@@ -235,14 +237,14 @@ def _intersection(one: Range, other: Range) -> Range:
 
 
 class Area:
-    """Consecutive rows of a sheet that are read in one direction, normal or transposed.
+    """Consecutive rows of an imported spreadsheet that are read in one direction, normal or transposed.
 
-    Row numbers and column positions refer to `view`.
+    Row numbers and column positions refer to `view`, the rows after any transposing.
 
-    strays  the rows that are neither an entry nor clearly the continuation of one
-    guesses row → a question about a detected operation that no other row confirms
+    strays  the rows that are neither a record to import nor clearly the continuation of one
+    guesses row → a question for the user about an automatic marking that no other row confirms
     bands   row → the department that a title in that row names, if any; row 0 applies from the start
-    lines   row → the entry that the row went into, and the source column of each of its cells
+    lines   row → the record that the row went into, and the source column of each of its cells
     """
 
     def __init__(self, layout: Layout, rows: list[SheetRow], *, is_turned: bool = False) -> None:
@@ -284,7 +286,7 @@ class Area:
         return Range(self.rows[at or 0].number, first - 1, self.rows[-1 if at is None else at].number, last - 1)
 
     def mask(self, kind: str, number: int) -> int:
-        """Return the bit mask of the cells in the view's row `number` to which the operation `kind` applies."""
+        """Return a bit mask of the cells in row `number` of `view` that are marked as `kind`, such as "heading"."""
         if not self.is_turned:
             return self.layout.mask(kind, number)
         return sum((self.layout.mask(kind, row.number) >> number - 1 & 1) << at for at, row in enumerate(self.rows))

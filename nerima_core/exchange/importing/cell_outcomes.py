@@ -54,9 +54,9 @@ class CellAddress(NamedTuple):
 
 
 class CellOutcomes:
-    """The import outcomes of all cells in all sheets, computed after the entries have been checked.
+    """What an import does with each cell of each sheet, computed after the imported entries have been validated.
 
-    Without `drafts`, a cell is unresolved only if it is not mapped to a field.
+    Without `drafts`, the validated entries, a cell is unresolved only if it is not mapped to a field.
 
     spots     an entry's location → register heading → the address of its first cell
     unplaced  file heading → the address of its first unresolved cell, and the number of such cells

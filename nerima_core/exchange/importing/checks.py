@@ -82,7 +82,7 @@ def check(
 
 
 def digest(checked: Checked) -> str:
-    """Return a hash of the check result that the user reviews.
+    """Return a hash of the result of an import's dry run, which the user reviews.
 
     The same file on an unchanged register gives the same hash.
     """

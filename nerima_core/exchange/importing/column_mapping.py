@@ -127,7 +127,10 @@ class Headings:
         return next((label for label, pattern in telling if texts and all(map(pattern.fullmatch, texts))), "")
 
     def label_by_both(self, heading: str, texts: Sequence[str]) -> str:
-        """Return the register heading whose hint matches both a vague `heading` (「対象」) and all `texts`, or ""."""
+        """Return the register column that an imported column matches by its vague heading (「対象」) and its values.
+
+        A register column's `hint` has a pattern for `heading` and one for all `texts`. Return "" if none matches both.
+        """
         for label, column in self.columns.items():
             if column.hint and column.hint[0].search(heading) and texts and all(map(column.hint[1].fullmatch, texts)):
                 return label

@@ -48,9 +48,9 @@ class Block:
 
 @dataclass(frozen=True)
 class OpenCells:
-    """An import question about a range of cells, with the kinds of operation that would answer it.
+    """A question for the user about imported cells, with the `kinds` of operation, such as excluding, that answer it.
 
-    An answer can apply to these cells, or to all rows that match the hash `like`.
+    An answer can apply to these cells, or to all rows of the same shape, which the hash `like` identifies.
     """
 
     question: Question
@@ -61,9 +61,10 @@ class OpenCells:
 
 
 class EntryReader:
-    """A reader that turns a sheet's areas, one after another, into `blocks` of entries.
+    """Reads the tables of an imported spreadsheet, one after another, into register entries.
 
-    A sheet without headings reuses the columns of the previous one.
+    `blocks` has the entries, grouped by shared columns. A sheet without headings reuses the columns of the previous
+    one.
     """
 
     def __init__(self, headings: Headings, options: Options) -> None:
@@ -81,7 +82,10 @@ class EntryReader:
         self.above: dict[str, tuple[str, int]] = {}  # heading → the last text under it, and its row
 
     def read(self, area: Area) -> None:
-        """Read the area's rows into entries in `self.blocks`, and record each row's entry in `area.lines`."""
+        """Read one table (`area`) of an imported sheet into entries in `self.blocks`.
+
+        `area.lines` records which entry each row went into.
+        """
         self.area, self.band = area, area.bands.get(0, "")
         self.first: int | None = None  # the area's first row with an entry
         masks = {row.number: mask for row in area.view if (mask := self._heads(row))}
@@ -108,9 +112,9 @@ class EntryReader:
         self._finish()
 
     def _is_continued(self, row: SheetRow) -> bool:
-        """Return whether the row's first non-empty cell is marked as a continuation.
+        """Return whether the first non-empty cell of an imported row is marked as continuing the previous entry.
 
-        If so for its first row, a transposed area continues the previous entry.
+        In a table with headings down its left side, this mark on the first row makes the table continue that entry.
         """
         return any(
             self.area.layout.mask(OperationKind.CONTINUE, row.number) >> at & 1 for at in filled_positions(row)[:1]
@@ -137,7 +141,10 @@ class EntryReader:
         return upper
 
     def _make_columns(self, *, goes_on: bool) -> None:
-        """Turn the pending heading rows into columns, starting a new block unless the previous entry continues."""
+        """Turn the heading rows just read from an imported sheet into columns, and start a new group of entries.
+
+        With `goes_on`, the previous entry continues, so the columns are added to the current group instead.
+        """
         area, merged = self.area, {at: cell for row in self.header for at, cell in row.covered.items()}
         self.columns = source_columns(self.parts, merged, is_turned=area.is_turned)
         if not (goes_on and self.blocks):
@@ -196,10 +203,10 @@ class EntryReader:
         return all(headed) and (bool(headed) or self.area.is_form)
 
     def _columns_of(self, row: SheetRow, cells: list[int], continued: int) -> dict[int, SourceColumn]:
-        """Return the source column for each position in the row, adding an unnamed column for a cell without a heading.
+        """Return a dict from cell position to source column for an imported row, adding one for a cell with no heading.
 
-        In a transposed area, such a cell instead joins the item above it in the sheet if it is marked as a
-        continuation. In a single-record sheet it otherwise raises a question.
+        In a table with headings down its left side, such a cell instead joins the item above it if it is marked as
+        continuing that. In a form for one record (単票), it otherwise becomes a question for the user.
         """
         if all(at in self.columns for at in cells):
             return self.columns
@@ -218,7 +225,8 @@ class EntryReader:
         return self.columns | inherited if inherited else self.columns
 
     def _is_under_heading(self, row: SheetRow, at: int, heads: int) -> bool:
-        """Return whether a cell of a single-record sheet (単票) is directly below a heading that has nothing beside it.
+        """Return whether a cell of an imported one-record form (単票) is directly below a heading with nothing beside
+        it.
 
         Such a cell is that heading's value, even inside another item.
         """
@@ -239,7 +247,7 @@ class EntryReader:
             )
 
     def _is_group(self, row: SheetRow, cells: list[int]) -> bool:
-        """Return whether the row only contains values that are carried down into blank cells of the next row."""
+        """Return whether an imported row only holds values that fill the blank cells below it, like a group heading."""
         area = self.area
         below = (
             area.view[row.number :] if area.is_turned else area.layout.within(Range(row.number + 1, 0, row.number + 3))
@@ -248,7 +256,10 @@ class EntryReader:
         return bool(carried) and all(carried >> at & 1 and not below[0].shown(at).strip() for at in cells)
 
     def _skip_excluded_row(self, raw: SheetRow) -> None:
-        """Skip an excluded row, but note the department that it names and any values to carry down from it."""
+        """Skip a spreadsheet row that is excluded from the import, but remember what later rows need from it.
+
+        That is the department that it names, and any values that fill blank cells below it.
+        """
         self.band = self.area.bands.get(raw.number, self.band)
         if self.carries and (cells := filled_positions(raw)):
             if self.header:
@@ -376,9 +387,10 @@ class EntryReader:
                 cells[heading] = text
 
     def _question_joined_name(self, record: Record, source: SourceColumn, first: str, second: str) -> None:
-        """Add a question if two cells of a single-record sheet (単票) are being joined into one name.
+        """Add a question for the user if two cells of an imported sheet are being joined into one name.
 
-        In such a sheet, the cell beside a name may contain anything.
+        This applies only to a sheet laid out as a form for one record (単票), where the cell beside a name may contain
+        anything.
         """
         is_name = source.target and isinstance(self.headings.columns[source.target].widget, Name)
         if self.area.is_form and is_name and not SECOND_LINE.match(second):

@@ -41,7 +41,11 @@ class OperationForm(ProjectForm):
         )
 
     def clean_range(self) -> Range:
-        """Parse the cell range. Reject the whole sheet as the range for headings, carrying down or continuation."""
+        """Parse the range of cells in the imported spreadsheet.
+
+        The whole sheet is rejected as the range to treat as headings, to fill down, or to join to the previous row,
+        unless that operation is being undone.
+        """
         try:
             cells = Range.parse(self.cleaned_data["range"])
         except ValueError as error:
@@ -55,9 +59,9 @@ class OperationForm(ProjectForm):
         return cells
 
     def arguments(self) -> dict[str, Any]:
-        """Return the operation and a note, as arguments for `services.review`.
+        """Return the operation on the imported spreadsheet and a note, as arguments for `services.review`.
 
-        A swap whose range lies within one row applies to the whole sheet.
+        Transposing a range that lies within one row transposes the whole sheet.
         """
         data = self.cleaned_data
         cells = (

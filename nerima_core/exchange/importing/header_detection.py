@@ -16,7 +16,7 @@ Parts = dict[int, tuple[str, ...]]  # column index → the parts of its heading,
 
 
 class Header(NamedTuple):
-    """A detected header: it occupies `rows[start:end]` of a sheet, and matches `score` of the register's columns."""
+    """The header found in an imported sheet: it is `rows[start:end]`, and `score` expected columns match it."""
 
     start: int
     end: int

@@ -118,7 +118,7 @@ def closest_choices(value: str, choices: Sequence[str]) -> list[str]:
 
 
 def choices_of(drafts: Sequence[Draft]) -> dict[str, list[str]]:
-    """Return a dict from each register heading with unknown values to the choices that they can be mapped to."""
+    """Return, for each column with imported values that the register does not know, the choices to map them to."""
     found: dict[str, dict[str, None]] = {}
     for one in {(one.column, one.value): one for draft in drafts for one in draft.unknown}.values():
         found.setdefault(one.column, {}).update(dict.fromkeys(one.choices))

@@ -23,9 +23,10 @@ _RANK = [
 
 
 def part_at(report: Mapping[str, Any], sheet: int | None, row: int, page: int) -> int | None:
-    """Return the index of the item of `report["parts"]` that contains `row` of `sheet`, or None if there are no parts.
+    """Return the index of the chunk of an uploaded sheet that the import review page shows for `row` of `sheet`.
 
-    Each part is (sheet, first row, page). Without a matching sheet, return the part for that `page` of entries.
+    `report["parts"]` lists the chunks as (sheet, first row, page); return None if it is empty. Without a matching
+    sheet, return the chunk for that `page` of imported entries.
     """
     parts = list(enumerate(report.get("parts", ())))
     if own := [(at, first) for at, (index, first, _) in parts if index == sheet]:

@@ -25,7 +25,7 @@ MOST_ANSWERS = 500
 
 
 def recall(register: Register, books: Sequence[Book], options: Options) -> tuple[str, Options]:
-    """Return the signature of the files' layout, and `options` merged over the mappings saved for that layout."""
+    """Return a hash of the imported files' headings, and `options` merged over the settings saved for such files."""
     key = _marked_signature(books, options.operations) or _detected_signature(
         books, Headings(register.resource().columns, {})
     )
@@ -46,9 +46,9 @@ def recall(register: Register, books: Sequence[Book], options: Options) -> tuple
 
 
 def last_constants(register: str, key: str) -> dict[str, str]:
-    """Return the values for all rows that were last entered for files with the layout signature `key`.
+    """Return the fixed values that the user last applied to every row of an imported file with this layout.
 
-    They may not suit this file, so callers only suggest them.
+    `key` is the hash of the file's headings. The values may not suit this file, so callers only suggest them.
     """
     kept = ImportMatching.objects.filter(register=register, signature=key)
     return kept.values_list("constants", flat=True).first() or {}
@@ -60,7 +60,10 @@ def _signature(words: Iterable[str]) -> str:
 
 
 def _detected_signature(books: Sequence[Book], headings: Headings) -> str:
-    """Return a hash of the detected headings, taken from the sheet that matches the most register columns."""
+    """Return a hash of an imported file's column headings, by which later files of the same layout are recognized.
+
+    The headings are detected automatically, on the sheet that matches the most register columns.
+    """
     found: list[tuple[int, list[str]]] = []
     for rows in (sheet.rows for book in books for sheet in book.sheets if sheet.rows):
         header, down = find_header(rows, headings), single_record_sheets.left_side_labels(rows, headings)
@@ -74,9 +77,10 @@ def _detected_signature(books: Sequence[Book], headings: Headings) -> str:
 
 
 def _marked_signature(books: Sequence[Book], operations: list[dict[str, Any]]) -> str:
-    """Return a hash of the cells that the clerk's operations make headings, or "" if there are none.
+    """Return a hash of the cells that the user declared as an imported file's headings, or "" if there are none.
 
-    These are the cells marked as headings or, failing that, the first column of a transposed range.
+    These are the cells that `operations` mark as headings or, failing that, the first column of a range that they
+    transpose.
     """
     words: list[str] = []
     for layout in layouts_of(books, Options(operations=operations)) if operations else ():
@@ -91,8 +95,9 @@ def _marked_signature(books: Sequence[Book], operations: list[dict[str, Any]]) -
 
 
 def reusable_operations(found: ParsedImport) -> list[dict[str, Any]]:
-    """Return the clerk's sheet operations as JSON, in the form in which they apply to another file of
-    the same layout.
+    """Return, as JSON, the user's operations on an imported file's cell ranges, for reuse with a similar file.
+
+    An operation is, for example, marking a range as headings or excluding it.
     """
     operations: dict[Operation, None] = {}
     for one in (one for layout in found.layouts for one in layout.lasting):
@@ -104,9 +109,10 @@ def reusable_operations(found: ParsedImport) -> list[dict[str, Any]]:
 def remember(
     register: str, key: str, options: Options, *, actor: Actor, reason: str, operations: list[Any] | None = None
 ) -> None:
-    """Save the mappings, operations, answers and values for all rows, for later files with the layout signature `key`.
+    """Save the user's import settings for reuse with later files whose headings have the hash `key`.
 
-    Cell corrections and the permission to overwrite are not saved, because they apply to one file only. With
+    The settings are the column and value mappings, the operations on cell ranges, the answers, and the fixed values for
+    every row. Cell corrections and the permission to overwrite are not saved, because they apply to one file only. With
     `operations` None, the saved operations stay.
     """
     kept = ImportMatching.objects.filter(register=register, signature=key).first()

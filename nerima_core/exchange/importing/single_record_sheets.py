@@ -78,7 +78,10 @@ def transposed_ranges(rows: Sequence[SheetRow], headings: Headings) -> list[Rang
 
 
 def propose_margins(area: Area, headings: Headings, options: Options) -> None:
-    """Propose excluding the hidden rows, item numbers and titles that transposing would turn into columns."""
+    """Propose leaving out the hidden rows, item numbers and titles of an imported sheet with headings down its left.
+
+    Transposing the sheet would turn them into columns.
+    """
     for row in area.rows:
         cells, first = filled_cells(row), next(iter(filled_positions(row)), 0)
         if row.is_hidden and LeftOut.HIDDEN not in options.taken:

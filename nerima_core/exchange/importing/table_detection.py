@@ -168,9 +168,10 @@ def _is_second_line(row: SheetRow, above: SheetRow | None, at: int) -> bool:
 
 
 class TableProposer:
-    """Proposes the operations for reading one area of a sheet as a table.
+    """Proposes how to read one area of an imported sheet as a table: its headers, and which rows to skip or join.
 
-    `table` belongs to the latest header. It comes from the previous area until this one has a header of its own.
+    `table` has the columns under the latest header. It comes from the previous area until this one has a header of its
+    own.
     """
 
     def __init__(self, area: Area, headings: Headings, options: Options, table: Table | None) -> None:
@@ -210,7 +211,7 @@ class TableProposer:
         self._question_continuations()
 
     def _question_continuations(self) -> None:
-        """Add a question for each continuation row that may really be a stray note or a page footer.
+        """Ask the user about each row that was joined to the row above it but may be a stray note or a page footer.
 
         Real continuation rows are several and differ. A stray note occurs once, and a footer repeats the same text.
         """

@@ -191,10 +191,10 @@ class _Groups:
 
 
 def _add_answers(group: dict[str, Any], cells: OpenCells) -> None:
-    """Add the operations that would resolve `cells` to the answers of the question `group`.
+    """Add the operations that would resolve the unclear imported `cells` to the answers of the question `group`.
 
-    Alike rows share one operation if they can be matched by likeness. Otherwise each range gets its own, up to
-    MOST_RANGES.
+    If the question repeats and `cells.like` has a hash of the row's pattern, one operation covers all such rows.
+    Otherwise each range gets its own, up to MOST_RANGES.
     """
     for kind in cells.kinds:
         operations = group["answers"].setdefault(kind, [kind.label, []])[1]
@@ -205,9 +205,9 @@ def _add_answers(group: dict[str, Any], cells: OpenCells) -> None:
 
 
 def _proposals(layout: Layout) -> list[dict[str, str]]:
-    """Describe the operations that the importer applied to the sheet by itself and the clerk has not undone.
+    """Describe what the importer did to a spreadsheet by itself, such as excluding rows, unless the clerk undid it.
 
-    Those on the single items of a form (単票) are not listed.
+    Operations on a single cell, other than filling down, and on serial numbers are not listed.
     """
     if layout.why:
         words = f"「{layout.name}」を除外しました（{layout.why.label}）。"

@@ -345,5 +345,8 @@ def _note_source(source: SourceColumn, records: Sequence[Record], found: ParsedI
 
 
 def is_open(source: SourceColumn) -> bool:
-    """Return whether a file column is neither mapped nor dismissed. The sheet name and title columns never count."""
+    """Return whether the clerk has yet to map an imported column to a field or to dismiss it.
+
+    The columns that the importer adds for a sheet's name and titles never count.
+    """
     return source.is_undecided and source.heading not in (SHEET_NAME, BAND)

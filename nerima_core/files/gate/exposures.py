@@ -94,13 +94,13 @@ def _findings_that_left(sent: SentUpload) -> list[str]:
 
 
 def reviews() -> QuerySet[ExposureReview]:
-    """Return the exposure reviews that list any file, open ones first. The first is the current one."""
+    """Return the non-empty reviews of files sent out with hidden content, open ones first. The first is current."""
     return ExposureReview.objects.exclude(exposures=[]).order_by("-is_open", "-pk")
 
 
 @transaction.atomic
 def conclude_review(*, conclusion: str, actor: Actor) -> ExposureReview:
-    """Record the privacy office's conclusion on the current exposure review, and close the review."""
+    """Record the privacy office's conclusion on the files sent out with hidden content, and close that review."""
     rules.require_action(actor, "review_exposures")
     review = reviews().select_for_update().first()
     if review is None:

@@ -21,7 +21,7 @@ class ClearanceForm(ProjectForm):
     reason = forms.CharField(label="理由", required=False, widget=_TEXT_AREA, validators=[reason_text])
 
     def offer(self, inspection: FileInspection) -> None:
-        """Limit the choices of `clearance` to those that the inspection's findings allow."""
+        """Limit `clearance`, the choice of how the file may be used, to what its hidden-content check allows."""
         choices = [(choice.value, choice.label) for choice in inspection.possible_clearances]
         if inspection.handling:
             choices.append((_HOLD, "配布・公表を保留"))
@@ -32,7 +32,7 @@ class ClearanceForm(ProjectForm):
         field.choices = choices
 
     def clean_clearance(self) -> str:
-        """Return the chosen clearance, or "" for the choice to withhold the file, which is what the service expects."""
+        """Return the chosen way to use the file, or "" for withholding it, which is what the service expects."""
         chosen: str = self.cleaned_data["clearance"]
         return "" if chosen == _HOLD else chosen
 

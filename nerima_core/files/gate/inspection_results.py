@@ -58,7 +58,7 @@ def _must_stay_held(earlier: FileInspection, stored: StoredFile) -> bool:
 
 @transaction.atomic
 def record(stored: StoredFile, result: Result) -> FileInspection:
-    """Store the result of examining a file, with its interim handling until a person decides.
+    """Store the result of examining a file for hidden content, and how the file is used until a person decides.
 
     An up-to-date inspection that already exists is returned unchanged.
     """
@@ -108,10 +108,11 @@ def copy_name(stored: StoredFile) -> str:
 
 
 def _renew(inspection: FileInspection, stored: StoredFile, result: Result) -> None:
-    """Update an outdated inspection with a new result, and add newly found leaks to the exposure review. Does not save.
+    """Update a file's outdated inspection for hidden content with a new result. Does not save the inspection.
 
-    A file that must stay withheld does, and a decision stays while the new findings allow it. A file that was approved
-    as it is but not yet sent out needs another decision if more hidden content is found.
+    Newly found content that has already been sent out is added to the privacy office's list of possible leaks. A file
+    that must stay withheld does, and a person's decision stays while the new findings allow it. A file that was
+    approved as it is but not yet sent out needs another decision if more hidden content is found.
     """
     stays_held = _must_stay_held(inspection, stored)
     if stays_held and not result.findings:

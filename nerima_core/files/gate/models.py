@@ -54,12 +54,12 @@ class FileInspection(TrackedModel):
 
     @property
     def concealed(self) -> list[Concealed]:
-        """Return the findings in the order of the pages or sheets."""
+        """Return the hidden content that was found in the file, in the order of the pages or sheets."""
         return [Concealed(**finding) for finding in self.findings]
 
     @property
     def handling(self) -> str:
-        """How the file is handled: the Clearance that a person chose, else the Interim value, else ""."""
+        """How the file with hidden content is used: a person's decision, else the provisional handling, else ""."""
         return self.clearance or self.interim
 
     @property
@@ -87,7 +87,7 @@ class FileInspection(TrackedModel):
 
     @property
     def possible_clearances(self) -> list[Clearance]:
-        """The clearances that a person may choose for the file.
+        """The ways in which a person may let this upload with hidden content be sent out: as a safe copy, or as it is.
 
         A file with blacked-out or unexamined content can never be used as it is.
         """
@@ -101,7 +101,7 @@ class FileInspection(TrackedModel):
 
 
 class ExposureReview(TrackedModel):
-    """A review of the packets and published files that were sent out with hidden content (`exposures.py`)."""
+    """A review of the meeting papers and published files that were sent out with hidden content (`exposures.py`)."""
 
     BEFORE_THE_GATE = 1  # the keys of the only two rows
     WORKBOOKS = 2  # despite the name, whatever a later edition finds, in PDFs too

@@ -69,7 +69,7 @@ def open_for(user: User, stored: StoredFile) -> tuple[str, IO[bytes]]:
 def _went_out_concealing(uploads: list[SentUpload]) -> bool:
     """Return whether any of the uploads was sent out with hidden content that nobody has approved.
 
-    A packet that was made before the check existed still contains what its uploads hide.
+    A merged PDF of meeting papers that was made before uploads were checked still contains what they hide.
     """
     by_key = {sent.stored.pk: sent for sent in uploads}
     doubtful = [file for file in flagged_files(sent.stored for sent in uploads) if not file.inspection.is_passed]

@@ -70,11 +70,11 @@ def _is_font(item: pikepdf.Object) -> bool:
 def find(
     original: pikepdf.Pdf, drawn: pikepdf.Pdf, seen: Sequence[str], pictures: Sequence[int], layered: Sequence[int]
 ) -> Iterator[Concealed]:
-    """Yield findings for fonts whose glyph order spells hidden text, and for pages where trimming the font would not
-    help.
+    """Yield a finding for each PDF font whose order of glyphs would give away hidden text in a copy of the PDF.
 
-    `drawn` has the pages as they are shown, and `seen` the visible text of each. `pictures` and `layered` are the
-    numbers of the pages that become images, and of those that have lost a hidden layer.
+    Pages on which removing the font's unused glyphs would not help get a finding too. `drawn` has the pages as they are
+    shown, and `seen` the visible text of each. `pictures` and `layered` are the numbers of the pages that become
+    images, and of those that have lost a hidden layer.
     """
     kept = [page.obj.Resources for number, page in enumerate(drawn.pages, 1) if number not in pictures]
     if not kept or not (pictures or layered):

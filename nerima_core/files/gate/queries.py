@@ -20,7 +20,7 @@ _EXAMINED_TYPES = (FileType.PDF, FileType.XLSX)
 
 @dataclass(frozen=True)
 class FlaggedFile:
-    """An upload together with the inspection that found hidden or unjudged content in it."""
+    """An upload, with the inspection that found hidden content in it or content that a person must judge."""
 
     stored: StoredFile
     inspection: FileInspection
@@ -110,9 +110,10 @@ def flagged_files(files: Iterable[StoredFile | None]) -> list[FlaggedFile]:
 
 
 def clearance_of(path: str = "") -> Subquery:
-    """Return a subquery for annotating a file's `handling`: HELD if it is undecided, None if it has no findings.
+    """Return a subquery for how an upload with hidden content is sent out, as `FileInspection.handling` gives it.
 
-    `path` is the lookup prefix that leads to the file, such as "file__".
+    The value is HELD if the file is withheld, and None if nothing was found in it. `path` is the lookup prefix that
+    leads to the file, such as "file__".
     """
     rows = FileInspection.objects.filter(digest=OuterRef(f"{path}digest"), purpose=OuterRef(f"{path}purpose"))
     handling = Coalesce(NullIf("clearance", Value("")), "interim")
@@ -120,7 +121,10 @@ def clearance_of(path: str = "") -> Subquery:
 
 
 def withheld_files(files: QuerySet[StoredFile]) -> list[FlaggedFile]:
-    """Return the files that have findings but neither a decision nor an interim handling."""
+    """Return the uploads that may not be sent out because the check for hidden content flagged them.
+
+    Those that a person has cleared, and those that are used provisionally until a person decides, are left out.
+    """
     return flagged_files(files.alias(clearance=clearance_of()).filter(clearance=HELD).order_by("pk"))
 
 

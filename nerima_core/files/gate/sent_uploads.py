@@ -48,10 +48,10 @@ class SentUpload:
 
 
 def _was_exposed(unknown: Concealed, was_copy: bool) -> bool:
-    """Return whether the content of a newly discovered finding was sent out, given whether a safe copy was sent.
+    """Return whether hidden content that was newly found in an upload had left the office with it.
 
-    A copy could still leak through its fonts or a viewer-dependent layer. Font findings add nothing for a file that a
-    person approved as it is.
+    `was_copy` says that a cleaned copy was sent instead of the upload. A copy could still leak through its fonts or a
+    viewer-dependent layer. Font findings add nothing for a file that a person approved as it is.
     """
     if unknown.what in (SPELLING_FONT, UNTRIMMED_FONT):
         return was_copy
@@ -79,9 +79,9 @@ def all_sent() -> list[SentUpload]:
 
 
 def add_to_review(exposures: Sequence[Exposure]) -> None:
-    """Add the exposures to the open exposure review, or open one, so that the privacy office has a single task.
+    """Add files that were sent out with hidden content to the privacy office's open review of them, or open one.
 
-    Call it in a transaction.
+    The office thus has a single task. Call it in a transaction.
     """
     if not exposures:
         return

@@ -39,7 +39,9 @@ _PRINTER_NAME_END, _DEVMODE_SIZE_END = 64, 70  # offsets in Windows's DEVMODE st
 
 
 def without_names(content: bytes) -> bytes:
-    """Return the workbook without its properties and without the names that Excel stores beside the cells."""
+    """Return the workbook without its document properties and the people's names that Excel stores
+    outside the cells.
+    """
     output = BytesIO()
     with ZipFile(BytesIO(content)) as source, ZipFile(output, "w") as target:
         links = _parse(source.read("_rels/.rels"))

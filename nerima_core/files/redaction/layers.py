@@ -35,9 +35,10 @@ def overlaps(marks: Sequence[Mark], canvas: Box) -> Iterator[Overlap]:
 
 
 def layers_of(marks: Sequence[Mark], found: Sequence[Overlap], least: float) -> list[list[Mark]]:
-    """Group the marks into layers, so that marks that overlap by the share `least` or more are in different layers.
+    """Group a PDF page's painting operations into layers, separating those that overlap by the fraction `least` or
+    more.
 
-    Marks that paint the same path stay together.
+    Operations that paint the same path stay together.
     """
     rivals: dict[int, set[int]] = defaultdict(set)
     for earlier, later, share in found:

@@ -24,7 +24,10 @@ class MarkKind(Enum):
 
 @dataclass(eq=False, slots=True)
 class Piece:
-    """One letter, subpath or image of the mark at index `order` on a PDF page. Pieces with equal `shape` are copies."""
+    """One letter, subpath or image that a PDF painting operator draws. Pieces with equal `shape` are copies.
+
+    `order` is the index of that operator's `Mark` on the page.
+    """
 
     box: Box
     order: int

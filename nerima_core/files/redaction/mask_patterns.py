@@ -90,7 +90,7 @@ def _pairs(ink: Image.Image, letter: Place, size: float) -> Iterator[Place]:
 
 
 def _label(part: Image.Image) -> str:
-    """Return the masking label, such as 削除, that an image of two letters resembles, or ""."""
+    """Return the two-letter redaction label, such as 削除 (deleted), that the image resembles, or "" if none."""
     first, second = _halves(part)
     return next((text for text, (one, other) in _models() if dist(first, one) < _NEAR > dist(second, other)), "")
 

@@ -23,7 +23,10 @@ class Subpath:
     is_closed: bool = False
 
     def piece(self, order: int, pen: float) -> Piece:
-        """Return the subpath as a Piece of the mark at index `order`. `pen` is the stroke's width, or 0 for a fill."""
+        """Return the subpath as a Piece (its box and shape) of the page's painting operation number `order`.
+
+        `pen` is the stroke's width, or 0 for a fill.
+        """
         box = bounds(self.points)
         shape = (len(self.points), round(box.x1 - box.x0), round(box.y1 - box.y0))
         is_thin = 0 < pen < _PEN and 4 * pen * sum(dist(*step) for step in pairwise(self.points)) < box.area

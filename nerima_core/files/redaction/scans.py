@@ -54,8 +54,9 @@ def letters_on_ink(canvas: Canvas, letters: Sequence[Piece]) -> set[Piece]:
         return _strokes(drawing, _STROKE, 0), _strokes(drawing, 0, _STROKE), dark, solid(dark, 4)
 
     def look(box: Box, size: float) -> tuple[float, float, bool]:
-        """Return the stroke lengths in the box's weaker and stronger direction, in em, and whether it is
-        filled dark.
+        """Measure the ink in a box of the scan, and return (shorter, longer, whether the box is filled dark).
+
+        The first two are the total lengths of its vertical and of its horizontal strokes, in em, smaller first.
         """
         reduction = 1 + int(size * canvas.dots // _BODY)
         x0, y0, x1, y1 = (side // reduction for side in canvas.place(box))
@@ -74,9 +75,9 @@ def letters_on_ink(canvas: Canvas, letters: Sequence[Piece]) -> set[Piece]:
 
 
 def _gaps(letters: Sequence[Piece], blank: set[Piece]) -> Iterator[Piece]:
-    """Yield the OCR letters in `blank` that really have no ink.
+    """Yield the OCR characters in `blank`, those with no ink at their position, that are really missing from the scan.
 
-    A lone symbol is skipped, and so is a letter that OCR has merely placed beside its ink.
+    A lone symbol is skipped, and so is a character that OCR has merely placed beside its ink.
     """
     # Where each word is stretched to its own width, a letter may be a whole em off.
     is_rough = len({round(one.box.area / one.size**2, 2) for one in letters if one.size}) > _WIDTHS

@@ -179,9 +179,9 @@ def _has_detail(canvas: Canvas, picture: Mark, area: Image.Image) -> bool:
 
 
 def _is_dark_outline(canvas: Canvas, piece: Piece, boxes: Image.Image) -> bool:
-    """Return whether the piece is a shape that lies entirely within the dark `boxes`.
+    """Return whether a drawn piece of a PDF page is a shape, not text, that lies entirely within the dark `boxes`.
 
-    Outlined letters on top of a box are hidden by it too, unless they are light.
+    Letters drawn as outlines on top of a box are hidden by it too, unless they are light.
     """
     return not piece.text and below(boxes.crop(canvas.place(piece.box)), 255).getbbox() is None
 

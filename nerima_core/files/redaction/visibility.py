@@ -312,9 +312,10 @@ class Visibility:
 
 
 def _without_ruled_lines(picture: Image.Image, place: rasters.Place, hidden: Image.Image) -> Image.Image:
-    """Return the mask `hidden` without a few thin lines of the image that extend beyond it on both sides.
+    """Return the mask `hidden` of an image's covered pixels, less any thin lines that run past it on both sides.
 
-    A table's lines do so in a call-out's flattened shadow.
+    The whole mask is returned unless those lines are a small part of it. Such lines are a table's rules under the
+    shadow of a call-out shape.
     """
     left, top, right, bottom = place
     rest = hidden

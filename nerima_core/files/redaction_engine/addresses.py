@@ -85,8 +85,9 @@ def addresses(text: str, lexicon: Lexicon) -> Iterator[Span]:
 
 
 def plain(address: str) -> str:
-    """Normalize a folded address for comparison, as in 練馬区豊玉北9-81-4: no postal code or prefecture,
-    and hyphens.
+    """Normalize an address for comparison, as in 練馬区豊玉北9-81-4: no postal code or prefecture, numbers hyphenated.
+
+    `address` must have passed through `folded` already.
     """
     address = _PREFECTURE.sub("", POSTAL_CODE.sub("", address, count=1) or address)
     return re.sub(r"(?<=\d)(?:丁目|番地の?|番|号室?|[のー])", "-", kanji_to_digits(address)).strip("-〒")

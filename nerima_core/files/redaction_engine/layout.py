@@ -53,7 +53,7 @@ class Cell:
         return max(1.0, median(box.height for box in self.boxes))
 
     def next_lines(self) -> Iterator[list[Cell]]:
-        """Yield the rows below that are close enough to continue the cell's text."""
+        """Yield the lines below this run of text that are close enough to be its wrapped continuation."""
         reach = self.box.middle[1] + _NEXT_LINE * self.em
         return takewhile(lambda row: row[0].box.middle[1] <= reach, self.rows_below())
 
@@ -136,10 +136,10 @@ class Layout:
 
     @cached_property
     def upright(self) -> list[Passage]:
-        """Passages made by reading widely spaced letters at right angles to the page's lines.
+        """The texts obtained by reading a page's widely spaced letters at right angles to its main direction.
 
-        The positions of such letters do not show which way they run. Words that do run crosswise are included, since
-        the other half of a name may be such a letter.
+        The positions of such letters do not show whether they run across or down. Text that does run at right angles is
+        included, since the other half of a name may be such a letter.
         """
         main = self.cells[0].turn if self.cells else 0
         loose = [
@@ -160,8 +160,9 @@ class Layout:
 
     @cached_property
     def spread(self) -> list[Passage]:
-        """Passages for the letter-spaced words along the lines, with the spaces removed and adjoining
-        letters included.
+        """The page's letter-spaced words, such as 「山 田 太 郎」, each as a Passage with the spaces removed.
+
+        Letters that adjoin the word without a space are included.
         """
         found = []
         for cells in (some for cell in self.cells if cell is cell.row[0] for some in _split_at_wide_gaps(cell.row)):
@@ -316,7 +317,10 @@ def cells_of(page: PageText) -> list[Cell]:
 
 
 def _in_line_with(page: PageText, place: int, runs: Sequence[tuple[list[int], int]]) -> list[tuple[float, int]]:
-    """Return (distance, rotation) for each run of text that the lone character at `place` could begin or end."""
+    """Return (distance, rotation) for each nearby run of text that a PDF page's lone character could begin or end.
+
+    `place` is the character's index in the page. Each of `runs` is (character indexes, rotation).
+    """
     box = page.characters[place].box
     reach = box.grown(_APART * max(box.width, box.height))
     near = []

@@ -49,7 +49,7 @@ class Lexicon:
         return bool(self.kinds(text) & NAMES if self.kinds(text) else self.split(text))
 
     def has_name(self, text: str) -> bool:
-        """Return whether some word of a sentence is a name in its likeliest sense."""
+        """Return whether the tokenizer reads any word of `text` as a person's name in this context."""
         if self._tokenizer is None:
             return False
         return any(map(_name_matcher(), self._tokenizer.tokenize(text[:_AT_ONCE])))
@@ -66,7 +66,7 @@ class Lexicon:
         return next((pair for pair in pairs if SURNAME in self.kinds(pair[0]) and GIVEN in self.kinds(pair[1])), ())
 
     def sense_as_name(self, text: str) -> str:
-        """Return the word's likeliest kind when さん follows it, or "" if it is not read as one word.
+        """Return what the word most likely is (surname, given name…) when さん follows it; "" if it is not one word.
 
         森 is a surname, 恵 a given name and 小 neither, though each has other senses.
         """

@@ -108,7 +108,10 @@ def is_given_name(word: str) -> bool:
 
 
 def is_full_name(word: str, *, has_title: bool = True) -> bool:
-    """Return whether the word is shaped like a surname and a given name. Without a title, fewer shapes count."""
+    """Return whether the word looks like a surname followed by a given name.
+
+    `has_title=False` says that no title marks the word as a person's name, so fewer given names are accepted.
+    """
     halves = [word.split(" ", 1)] if " " in word else [[word[:cut], word[cut:]] for cut in range(1, len(word))]
     return any(
         is_surname(surname) and is_given_name(given) and (has_title or _PLAIN_GIVEN.fullmatch(given))

@@ -264,7 +264,7 @@ def _by_dictionary(text: str, lexicon: Lexicon) -> Iterator[Span]:
 
 
 def _extended_name_span(text: str, first: Word, last: Word, lexicon: Lexicon) -> Span:
-    """Return the span of the name from `first` to `last`, extended over a half that the dictionary missed."""
+    """Return the span of the name from `first` to `last`, plus a surname or given name that the dictionary missed."""
     start, end = first.start, last.end
     if last.kind != GIVEN and not _ADDRESSED.match(text, end):
         end = _given_name_end(text, end, lexicon)

@@ -113,9 +113,9 @@ def _gap(last: _Letter, letter: _Letter) -> float:
 
 
 def _neighbours(run: list[_Letter], before: str, after: str) -> Iterator[tuple[list[_Letter], str]]:
-    """Yield the part of an uncovered run that adjoins the covered text `before` or `after` it, without labels.
+    """Yield the visible letters of `run` that may continue a blacked-out signature, each with the name they would form.
 
-    Each part comes with the name that it would form with that covered text.
+    `before` and `after` are the blacked-out texts on either side of `run`. Field labels are left out.
     """
     if before:
         end = next((cut for cut in range(len(run)) if _is_caption(_text(run[cut:]))), len(run))

@@ -113,7 +113,10 @@ def _in_kanji(before: str, kind: str, lexicon: Lexicon) -> str:
 
 
 def _rare_name(word: str, kind: str) -> str:
-    """Return a word that does not look like a name if the `kind` of title after it shows that it is one, else ""."""
+    """Return `word` as an unusual personal name if the title after it, such as 様, implies that it is one; else "".
+
+    `kind` is that title's kind. Before an honorific, a long word is cut to its last characters.
+    """
     if is_common_noun(word):
         return ""
     if kind == "honorific":
@@ -126,7 +129,10 @@ def _rare_name(word: str, kind: str) -> str:
 
 
 def _in_other_letters(before: str, kind: str, lexicon: Lexicon) -> str:
-    """Return the name in kana or Latin letters with which `before` ends, or ""."""
+    """Return the personal name in kana or Latin letters at the end of `before`, or "".
+
+    `before` is the text that precedes an honorific or a title, and `kind` is that title's kind.
+    """
     is_sure = kind in ("honorific", "post")
     if latin := _LATIN.search(before):
         return latin[0] if is_sure else ""

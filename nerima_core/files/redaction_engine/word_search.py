@@ -192,15 +192,16 @@ def readings(layout: Layout, place: Hit) -> list[Hit]:
 
 
 def with_readings(layout: Layout, place: Hit) -> tuple[list[Box], str]:
-    """Return the boxes that cover the word and its printed reading, and the text of that reading ("" if none)."""
+    """Return the boxes that cover a word and its printed kana pronunciation, and that kana text ("" if none)."""
     found = readings(layout, place)
     reading = "".join({comparable(folded(one.text)): one.text for one in found}.values())
     return [box for one in (place, *found) for box in one.boxes], reading
 
 
 def word_at(page: PageText, boxes: Sequence[Box]) -> tuple[str, str]:
-    """Return the word under these redaction boxes and its printed reading, whether or not the boxes
-    cover the reading.
+    """Return the word under these redaction boxes, and its pronunciation in kana as printed on the page.
+
+    The boxes need not cover the kana. The pronunciation is "" if none is found.
     """
     layout = Layout(page)
     places = [at for at, one in enumerate(page.characters) if any(box.holds(*one.box.middle) for box in boxes)]

@@ -27,10 +27,10 @@ _VALID_FOR = timedelta(days=2)  # an older result means that the worker has miss
 
 @dataclass(frozen=True)
 class Recheck:
-    """A nightly comparison of closed rows with the current facts. `find` returns the rows that need attention on a day.
+    """A nightly search for finished work, such as a closed incident, that needs attention because its data changed.
 
-    A write to a table that `find` read affects every row, unless `reaches` narrows it for that model. So list the busy
-    tables there.
+    `find` returns those rows for a day. A later write to a table that `find` read means that every row must be checked
+    again, unless `reaches` maps that model to a function that selects the affected rows. So list the busy tables there.
     """
 
     code: str
@@ -38,7 +38,10 @@ class Recheck:
     reaches: Mapping[type[Model], Reach]
 
     def run(self, now: datetime) -> None:
-        """Compare all rows with the current facts, and store the findings and the tables read in a RecheckResult."""
+        """Run `find` to see which closed rows need attention again, and store their ids in a RecheckResult.
+
+        The tables that it read are stored too, so that later writes to them can be detected.
+        """
         begun_at = timezone.now()
         # Links are numbered as their transactions commit, while a history row is dated when it is written.
         sequence = Link.objects.aggregate(last=Max("sequence", default=0))["last"]
@@ -55,10 +58,10 @@ class Recheck:
         RecheckResult.objects.update_or_create(code=self.code, defaults=values)
 
     def doubtful(self) -> Q:
-        """Return a Q for the rows that must be compared again: the last run's findings, and those that later writes
-        affect.
+        """Return a Q for the closed rows that may need attention now, so that only those are checked again.
 
-        Without a recent result, it selects every row.
+        These are the rows that the last run found, and those that later writes can affect. Without a recent result, it
+        selects every row.
         """
         now = timezone.now()
         result = RecheckResult.objects.filter(code=self.code, begun_at__range=(now - _VALID_FOR, now)).first()
@@ -96,30 +99,36 @@ def run_all(now: datetime) -> None:
 
 
 def run_outdated(now: datetime) -> None:
-    """Rerun each recheck whose stored result is missing, too old, or invalidated for every row by a write.
+    """Rerun each nightly `Recheck` whose result is missing, too old, or invalidated for every row by a write.
 
-    Pages would otherwise compare all its rows until the night.
+    Otherwise, pages would have to check all of its rows until the next nightly run.
     """
     outdated = [recheck for recheck in _RECHECKS if recheck.doubtful() is _EVERY_ROW]
     error_isolation.each(outdated, lambda recheck: recheck.run(now))
 
 
 def through(column: str) -> Reach:
-    """Return a Reach: a function that selects the compared rows whose primary key is in the written rows' `column`."""
+    """Return a function that maps new history rows to a Q for the rows whose primary key is in their `column`.
+
+    It tells a `Recheck` which of its rows a write can affect.
+    """
     return lambda written: Q(id__in=written.values(column))
 
 
 def with_earlier_states(written: QuerySet) -> QuerySet:
-    """Return all history rows of the written rows, since a row moved to another year also affects its earlier year."""
+    """Return the whole history of the objects that the history rows `written` belong to.
+
+    An object that was moved to another year also affects its earlier year.
+    """
     states: QuerySet = written.model.objects.filter(id__in=written.values("id")).order_by()
     return states
 
 
 def _first_entries_after(tables: Collection[str], sequence: int) -> dict[str, int]:
-    """Return a dict from history table to the id of its first row committed after the link `sequence`, if it has one.
+    """Return a dict from history table to the id of its first row committed after audit log position `sequence`.
 
-    The history tables are quoted in the SQL so that `history.result_cache` sees them as dependencies. The link table
-    adds nothing to those, so it is left unquoted.
+    A table with no such row is omitted. The history tables are quoted in the SQL so that `history.result_cache` sees
+    them as dependencies. The `Link` table adds nothing to those, so it is left unquoted.
     """
     # The cast stops the planner from scanning the links of all years through the index on `table`.
     later = f"""

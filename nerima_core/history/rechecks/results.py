@@ -4,7 +4,10 @@ from django.db import models
 
 
 class RecheckResult(models.Model):
-    """The last result of one `Recheck`. It is derived from the registers, so it is not tracked."""
+    """The last result of one nightly comparison of closed rows with the current data (`Recheck`).
+
+    It is derived from the registers, so it has no audit trail.
+    """
 
     code = models.CharField("種類", max_length=40, unique=True)
     begun_at = models.DateTimeField("開始日時")

@@ -19,7 +19,10 @@ _works: list[Callable[[], object]] = []
 
 
 def register(work: Callable[[], object]) -> None:
-    """Register `work` to be called on every tick. It does one batch, and returns a true value while more is left."""
+    """Register `work` to be called several times a minute in a thread of the worker.
+
+    It must do one batch, and return a true value while more is left.
+    """
     _works.append(work)
 
 

@@ -52,7 +52,7 @@ class OrganizationChangeQuerySet(TrackedQuerySet):
         return self.filter(is_cancelled=False, on__gt=today)
 
     def unprocessed_splits(self) -> Self:
-        """Filter to the department splits whose dependent rows have not been moved yet.
+        """Filter to the reorganisations that split a department whose rows have not yet been moved to its successors.
 
         `registry.activities.transfers.splits` moves them.
         """

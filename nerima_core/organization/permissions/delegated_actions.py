@@ -50,9 +50,10 @@ OFFICE_FALLBACK_ACTIONS = {
 
 
 def with_delegated_grants(action: str, rule: Rule) -> Rule:
-    """Return `rule` with the extra grants for work that is assigned to a department; other rules are unchanged.
+    """Return the permission `rule`, widened if `action` is part of work that is assigned to a department.
 
-    IT staff get the clerk's grant. For some answers, the office gets it too for departments without accounts.
+    IT staff then get the same grant as a clerk. The privacy office may also enter some answers, such as to a survey, on
+    behalf of a department that has no user accounts.
     """
     if action not in SECTION_STAFF_ACTIONS or not (clerks := rule.grants.get(Role.CLERK)):
         return rule

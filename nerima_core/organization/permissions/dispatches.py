@@ -54,7 +54,9 @@ OFFICE_HEAD_READS = frozenset(
 
 
 def with_office_head(action: str, rule: Rule) -> Rule:
-    """Return `rule` with the office's grant extended to the office's head, if `action` is in `OFFICE_HEAD_READS`."""
+    """Return `rule` with the privacy office's permission also given to its head, if `action` is in
+    `OFFICE_HEAD_READS`.
+    """
     if action not in OFFICE_HEAD_READS:
         return rule
     return replace(rule, grants={**rule.grants, Post.OFFICE_HEAD: rule.grants[Role.OFFICE]})

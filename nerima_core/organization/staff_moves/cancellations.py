@@ -124,8 +124,9 @@ def _users_moved_later(change: OrganizationChange) -> set[int]:
 
 
 def _merge_continuations(change: OrganizationChange, staff: Staff) -> set[Assignment]:
-    """Rejoin each role assignment that the reorganisation cut short with its continuation, which is marked cancelled.
+    """Undo the splitting of role assignments by a reorganisation that is being cancelled.
 
+    Each assignment that it cut short is extended again, and its continuation in the new department is marked cancelled.
     This includes assignments entered after the reorganisation. Return both rows of each pair, without saving them.
     """
     ended, logged, last = entries(change, Department), entries(change, Assignment), change.undo_log["last_assignment"]

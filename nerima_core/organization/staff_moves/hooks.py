@@ -45,7 +45,10 @@ class Follower(Protocol):
     title: str  # the heading above this list's lines in the preview
 
     def known(self, numbers: Collection[str], on: date) -> Mapping[str, str]:
-        """Return {staff number: name} for the `numbers` that are in this list, so that their rows are not errors."""
+        """Return {staff number: name} for those of `numbers` that are in this app's staff list.
+
+        A bulk staff move then does not reject their rows as unknown.
+        """
 
     def preview(self, moves: Sequence[Move], on: date) -> Sequence[str]:
         """Return one sentence for each change that `save` would make."""

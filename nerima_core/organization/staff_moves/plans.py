@@ -65,7 +65,7 @@ class Person:
 
     @property
     def move(self) -> Move:
-        """This person's table rows summarized as a `Move`, for the staff lists of other apps."""
+        """This person's lines in the bulk staff move as one `Move`, for apps that keep staff lists of their own."""
         first, keeps = self.lines[0], all(line.keeps for line in self.lines)
         departments = tuple(dict.fromkeys(line.department for line in self.lines if line.department))
         return Move(first.number or (self.user.username if self.user else ""), self.name, self.user, departments, keeps)
@@ -106,7 +106,10 @@ class Plan:
 
     @cached_property
     def followed(self) -> list[tuple[str, Sequence[str]]]:
-        """The title and preview lines of each other app's staff list that the move would change."""
+        """The (title, preview lines) of each staff list kept by another app that this bulk staff move would change.
+
+        An example is the roster of staff designated to handle My Number data.
+        """
         said = [(follower.title, follower.preview(self.moves, self.on)) for follower in followers()]
         return [(title, lines) for title, lines in said if lines]
 
@@ -148,7 +151,10 @@ class Plan:
                 person.work = [f"{label} {count:,}件" for label, count in counts if count]
 
     def _left(self, person: Person, user: User) -> set[int]:
-        """Return the ids of the departments whose work the person gives up."""
+        """Return the ids of the departments in which a person's roles from before a bulk staff move end.
+
+        If the person has a successor, return the departments of all their roles from before the move.
+        """
         rows = [row for row in self.staff.rows if row.user == user] if person.successor else person.ending
         return {row.department_id for row in rows if self.staff.is_from_before(row)}
 

@@ -46,8 +46,9 @@ class Staff:
         return [row, *(self.course(later) if later else ())]
 
     def is_from_before(self, row: Assignment) -> bool:
-        """Return whether the assignment began before the snapshot date, or continues one from a
-        department ending then.
+        """Return whether the role assignment began before `self.on`, or only carries on an earlier one from that day.
+
+        The latter means that the user's role moved from a predecessor department to its successor.
         """
         if row.valid_from is None or row.valid_from < self.on:
             return True

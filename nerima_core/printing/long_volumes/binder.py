@@ -24,9 +24,9 @@ class Section:
 
 
 class Binder:
-    """Writes a volume of tagged PDFs to a file, one PDF at a time.
+    """Merges tagged (accessible) PDFs into one file, writing one PDF at a time.
 
-    The table of contents comes first in the volume, but is added last, when the page numbers are known.
+    The table of contents comes first in the file, but is added last, when the page numbers are known.
     """
 
     def __init__(self, file: IO[bytes]) -> None:

@@ -26,7 +26,7 @@ _SECONDS = 120
 
 
 def make_room_for_stamps(pdf: pikepdf.Pdf, content: bytes) -> None:
-    """Shrink, in place, each page of `pdf` that has content under the packet's stamps.
+    """Shrink, in place, each page of `pdf` that has content where the paper and page numbers will be stamped.
 
     `content` is the bytes of `pdf`.
     """

@@ -124,7 +124,7 @@ def column_in(parameter: str) -> str:
 
 
 def read_condition(facet: Facet, query: QueryDict) -> Condition:
-    """Parse the column's filter condition from the query string. Raises Unreadable if it is invalid."""
+    """Parse the column's filter condition from the query string. Raises InvalidCondition if it is invalid."""
     values, has, start, end, empty = (
         [one for one in query.getlist(n) if one] for n in parameter_names_of(facet.column.name)
     )

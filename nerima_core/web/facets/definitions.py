@@ -48,7 +48,9 @@ class Facet:
     is_text: bool = True
 
     def token(self, value: Any) -> str:
-        """Return the string under which `value` is counted and named in URLs. For a date, that is its fiscal year."""
+        """Return the string that stands for the cell `value` in a list filter's counts and URLs; for a date, its fiscal
+        year.
+        """
         if value is None or value == "":
             return EMPTY
         if self.kind in DAYS:
@@ -56,7 +58,9 @@ class Facet:
         return FILLED if self.kind is ColumnKind.LONG_TEXT else _token(value)
 
     def tokens(self, value: object) -> list[str]:
-        """Return every token under which `value` is counted: one, or several for a multiple-choice column."""
+        """Return the strings under which a list's filter counts the cell `value`: one, or several for
+        multiple choices.
+        """
         if self.column.is_multiple and value:
             return list(json.loads(str(value)))
         return [self.token(value)]
@@ -83,7 +87,7 @@ def as_day(value: date) -> date:
 
 
 def stored_facet(column: Column, rows: QuerySet[Any]) -> Facet | None:
-    """Return the column's facet if the database can sort and filter by the column, else None."""
+    """Return the list column's sorting and filtering definition (`Facet`) if the database can do both, else None."""
     declared = column.expression() if callable(column.expression) else column.expression
     if declared is None and column.plain is None and isinstance(column.value, str):
         return _derived(column, column.value, rows)

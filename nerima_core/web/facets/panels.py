@@ -118,9 +118,10 @@ def _tally(query: ListQuery, name: str) -> dict[str, Any]:
 
 
 def _narrowed(query: ListQuery, facet: Facet, token: str) -> list[tuple[str, str]]:
-    """Return the query parameter that narrows the list to one tally group.
+    """Return the query parameter that filters the list to the column value `token`, for a link beside its count.
 
-    Return `[]` for the "not empty" group while search words apply, since "or not empty" would cancel those words.
+    Return `[]` for "not empty" while the column is filtered by search words, since "or not empty" would cancel those
+    words.
     """
     condition = query.conditions.get(facet.column.name)
     is_needless = token == FILLED and condition and condition.words and FILLED not in condition.blanks

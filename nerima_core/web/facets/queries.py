@@ -86,7 +86,7 @@ class ListQuery:
         return [(key, text) for key in names for text in self.params.getlist(key) if text]
 
     def facet(self, name: str) -> Facet:
-        """Return the facet of the filterable column `name`, cached after the first call."""
+        """Return the Facet, which filters and counts rows by value, of the list column `name`. It is cached."""
         if name not in self._facets:
             column = self.offered[name]
             stored = stored_facet(column, self.rows) if self._is_stored else None

@@ -28,7 +28,8 @@ class AlertKind(Enum):
 class Alert:
     """One reminder about a task, which becomes a line of a notice.
 
-    It is sent unless all its `stages` were already sent. `since` is the day on which the last stage began.
+    `stages` name the reminder points that the task has reached, such as "late". The reminder is sent unless all of them
+    were already sent. `since` is the day on which the last one was reached.
     """
 
     source: TaskSource

@@ -110,8 +110,9 @@ class FallsToOffice(TaskSource):
 
 
 def _is_open_to_office(action: str) -> bool:
-    """Return whether the privacy office may take the action in every case in which an unstaffed
-    section's staff could.
+    """Return whether the privacy office may take `action` in place of a section (課) that has no user accounts.
+
+    It must be allowed in every state in which the section's head would be.
     """
     grants = rules.RULES[action].grants
     office = grants.get(Role.OFFICE)
@@ -122,9 +123,10 @@ def _is_open_to_office(action: str) -> bool:
 
 @cache
 def with_fallback(source: type[TaskSource], actions: tuple[str, ...]) -> type[TaskSource]:
-    """Return a same-named subclass of the task source with the fallback mixins that it needs, or the source itself.
+    """Return the to-do source, subclassed if needed so that the head or the office gets an unstaffed section's to-dos.
 
-    A computed source is returned unchanged, because it assigns its tasks itself.
+    The subclass has the same name. A source that selects its to-dos in Python (`is_computed`) is returned unchanged,
+    because it assigns them itself.
     """
     bases: list[type[TaskSource]] = [] if OFFICE_FALLBACK_ACTIONS.isdisjoint(actions) else [FallsToOffice]
     if Role.CLERK in source.roles and Role.HEAD not in source.roles:

@@ -11,7 +11,7 @@ def case_key(model: type[Model], pk: object) -> str:
 
 
 def case_key_of(row: Model, field: str = "pk") -> str:
-    """Return the key of `row`, or of the case to which its foreign key `field` leads."""
+    """Return a string such as "incidents.incident:45" that identifies `row`, or the row that its `field` points to."""
     if field == "pk":
         return case_key(type(row), row.pk)
     model = cast(type[Model], row._meta.get_field(field).related_model)

@@ -50,7 +50,7 @@ def _done(user: User, day: date, keys: Iterable[str]) -> set[str]:
 
 
 def mark_notices_read_after_step(request: HttpRequest, response: HttpResponse) -> None:
-    """After a request that took a step, mark as read the related notices whose tasks are now done.
+    """After a web request that may have completed a task, mark as read the notices whose tasks are now done.
 
     This covers the user's own notices, and other users' notices about the same page or tasks. The hourly run checks
     all.

@@ -30,9 +30,9 @@ _ANSWERS = ExistenceCache(room=USERS_A_DAY)
 
 @dataclass(frozen=True)
 class OpenTasks:
-    """The open tasks of one source: their total, and a lazy way to read them.
+    """The open to-dos of one TaskSource: their total, and a lazy way to read them.
 
-    There may be thousands, so only a computed source has its `items` loaded.
+    There may be thousands, so `items` is loaded only for a source that selects its to-dos in Python (`is_computed`).
     """
 
     source: TaskSource
@@ -91,7 +91,10 @@ def _with_arrival(source: TaskSource, rows: QuerySet) -> QuerySet:
 
 
 def _keys(source: TaskSource, row: Model | None, task: Task) -> tuple[str, str]:
-    """Return the keys of the task and of its case. A task without a row is a case of its own."""
+    """Return the key that identifies a to-do, and the key of the case, such as an incident, that it belongs to.
+
+    A to-do without a row is by default a case of its own.
+    """
     if row is None:
         key = task.key or f"{source.code}:{task.url}"
         return key, task.case or key
@@ -167,7 +170,7 @@ def find_own(sources: list[TaskSource], *, ahead: bool = False, key: Hashable = 
 
 
 def find_blocked(sources: list[TaskSource]) -> list[OpenTasks]:
-    """Return an OpenTasks for each source with rows that cannot proceed until an account is registered."""
+    """Return an OpenTasks for each to-do source with work that waits for a user account to be created."""
     rows = {source: cache(source.blocked_rows) for group in open_by_module(sources).values() for source in group}
     totals = _count(list(rows), rows)
     return [OpenTasks(source, rows[source], totals[source.key]) for source in rows if totals.get(source.key)]

@@ -82,9 +82,9 @@ send_legal = _Hourly(lambda source: source.is_legal, deadlines_only=True)
 
 
 class _Round:
-    """One reminder run, which collects the alerts user by user and then sends them.
+    """One run of task reminders, which collects the alerts user by user and then sends them.
 
-    If `is_wanted` is None, no user is read.
+    `is_wanted` selects the task sources to check. If it is None, no user's tasks are checked.
     """
 
     def __init__(
@@ -202,7 +202,7 @@ class _Delivery:
     def _was_notified(self, alert: Alert, since: date) -> bool:
         """Return whether the user has had a notice linking to the task's page on or after `since`.
 
-        For a new-task alert, a notice from before the row came back to the user does not count.
+        For an alert without a deadline, a notice from before the task last reached the user does not count.
         """
         times = [self._notified[url] for url in (alert.task.url, alert.task.step_url) if url in self._notified]
         if alert.deadline is None and (arrived_at := getattr(alert.item, "arrived_at", None)):
@@ -234,9 +234,9 @@ class _Delivery:
 
 
 def _tasks(alerts: list[Alert]) -> list[tuple[str, Model]]:
-    """Return (source code, row) for each alert, or `[]` if any alert has no row.
+    """Return (task source's code, model instance) for each alert's task, or `[]` if any task has no instance.
 
-    Without a row, nothing could tell when that task is done.
+    Without an instance, nothing could tell when that task is done.
     """
     tasks = [(alert.source.code, row_of(alert.item)) for alert in alerts]
     return tasks if all(row for _, row in tasks) else []

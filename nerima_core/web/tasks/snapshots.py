@@ -16,9 +16,9 @@ _Rows = set[tuple[int, int]]  # each row's primary key, and the id of its last h
 
 
 class Snapshot(NamedTuple):
-    """The open rows of the task sources at one moment.
+    """The rows behind the home page's open tasks at one moment, for detecting later which have changed.
 
-    `rows` is keyed by source. `roles` contains the role assignments, which decide whose tasks they are.
+    `rows` is keyed by `TaskSource`. `roles` contains the role assignments, which decide whose tasks they are.
     """
 
     day: date

@@ -30,7 +30,7 @@ RETURNED_FIRST: Sequence[Any] = [Case(When(return_reason="", then=1), default=0)
 
 
 class Priority(Enum):
-    """When a task gets its own row on the home page. Until then it is part of a collapsed line."""
+    """How soon a task gets its own row on the home page, instead of being part of a collapsed line."""
 
     ORDINARY = auto()  # in the week of its due day
     PROMPT = auto()  # at once, like a legal duty; with a deadline, in the last seven days
@@ -42,7 +42,7 @@ class Priority(Enum):
 class Task:
     """One thing that a user must do, as listed on the home page.
 
-    Without a countdown it gets a target day, counted from `since` or else from `day`.
+    Without a deadline (`countdown`) it gets a suggested date (目安), counted from `since` or else from `day`.
     """
 
     title: str
@@ -77,9 +77,9 @@ class Task:
 
 @dataclass(frozen=True)
 class Calendar:
-    """A task source's category in the calendar.
+    """The calendar category under which one kind of task is shown.
 
-    `actions` says who sees it there, if that differs from the users whose task it is.
+    If `actions` is given, the users permitted those actions see it, instead of the users whose task it is.
     """
 
     code: str
@@ -232,9 +232,10 @@ class TaskSource:
         return rows.select_related(*self.related) if self.related else rows
 
     def arrival(self, model: type[TrackedModel]) -> BaseExpression | F | None:
-        """Return an expression for when a row became a task, which `read` gets as `arose_at`.
+        """Return a query expression for when a row became a task, which `read` gets as `arose_at`.
 
-        Return None if `arose` is not set and the source has `is_computed`, `can_return` or a non-null `due` field.
+        It is `arose` if that is set, else a time from the audit trail. Without `arose`, return None if the tasks are
+        found in Python (`is_computed`), can be sent back (`can_return`) or always have a `due` date.
         """
         if not isinstance(self.arose, str):
             return self.arose
@@ -248,7 +249,10 @@ class TaskSource:
         return first_written(model, *fields.keys() & {"status"})
 
     def is_pressing(self, item: Any) -> bool:
-        """Return whether a computed source's item is already a task, rather than only a calendar entry so far."""
+        """Return whether an item is already a task, rather than only a calendar entry so far. True by default.
+
+        This is for kinds of task whose items are found in Python (`is_computed`).
+        """
         return True
 
     def tasks(self, items: list[Any]) -> list[Task]:
@@ -260,7 +264,7 @@ class TaskSource:
         return self.line(row)
 
     def countdown(self, deadline: date) -> Countdown:
-        """Return the countdown from the source's day to `deadline`."""
+        """Return the countdown to `deadline` from `self.day`, the day for which tasks are being listed."""
         return Countdown.to(deadline, self.day)
 
     def target_from(self, start: date, allowed: int) -> date:
@@ -286,7 +290,7 @@ class TaskSource:
         return self.read(self.permitted(self.rows(), actions) if actions else self.own_rows())
 
     def cancelled_items(self) -> Iterable[Model]:
-        """Return the cancelled items, whose dates an earlier calendar file may have contained."""
+        """Return the cancelled rows, whose dates a previously exported calendar file may contain. None by default."""
         return ()
 
     def dates(self, row: Any) -> Iterator[Due]:
@@ -299,7 +303,7 @@ class TaskSource:
         return str(getattr(row, "owner", None) or getattr(row or item, "department", None) or "")
 
     def can_be_blocked(self) -> bool:
-        """Return whether the user, as privacy office staff, may have rows that are blocked by a missing account.
+        """Return whether this privacy office user may have tasks that are stuck until someone gets an account.
 
         Runs no query.
         """
@@ -310,11 +314,11 @@ class TaskSource:
         return self.rows().none()
 
     def acting_department(self, row: Any) -> Department | None:
-        """Return the department that has to take the row's step."""
+        """Return the department that has to do the row's task: its `owner`, else its `department`, else None."""
         return getattr(row, "owner", None) or getattr(row, "department", None)
 
     def acting_role(self, row: Any) -> Role:
-        """Return the role that the row's step needs."""
+        """Return the role that has to do the row's task: CLERK if clerks may in the row's status, else HEAD."""
         for action in self.actions:
             grant = rules.RULES[action].grants.get(Role.CLERK)
             if grant and (grant.states is None or not hasattr(row, "status") or row.status in grant.states):
@@ -322,9 +326,9 @@ class TaskSource:
         return Role.HEAD
 
     def for_reminders(self) -> TaskSource | None:
-        """Return the source from which the user's reminders are built, or None if there are to be none.
+        """Return the TaskSource from which the user's reminders are built, or None if there are to be none.
 
-        A live source (`is_live`) sends its own notifications.
+        A source that reads the clock or files (`is_live`) sends its own notifications.
         """
         return self if self.is_on() and self.is_offered() and not self.is_live else None
 
@@ -337,7 +341,7 @@ class TaskSource:
         return task.url
 
     def outside_name(self, item: Any) -> str:
-        """Return the item's name for mail and calendar files: its row's harmless name, or "" if it has none.
+        """Return a name without personal data for the item, for mail and calendar files; "" if it has none.
 
         These never get a task's title or detail, which may contain user input.
         """
@@ -355,7 +359,10 @@ class TaskSource:
     # Helpers for subclasses
 
     def line(self, row: Any, **fields: Any) -> Task:
-        """Build the row's Task from the source's declared attributes. `fields` overrides the Task's values."""
+        """Build the row's Task from class attributes such as `name`, `detail` and `due`.
+
+        `fields` overrides its values.
+        """
         day = fields.setdefault("day", self.day_of(row))
         fields.setdefault("countdown", self.countdown(day) if day and self.counts_down else None)
         fields.setdefault("detail", self.detail.format(row=row))
@@ -366,10 +373,10 @@ class TaskSource:
         return Task(self.name.format(row=row), self.url_of(row), **fields)
 
     def owed_by(self, department: int | None, task: Task, late_verb: str) -> Task:
-        """Adapt a task that `department` must do to the viewing user.
+        """Return a task that `department` must do, adjusted for the user who is viewing it.
 
-        Office staff and auditors outside that department only wait for it, and get `late_verb` as their task once it is
-        late. Everybody else gets the task unchanged.
+        Office staff and auditors outside that department only wait for it, and once it is late their task is worded
+        `late_verb`. Everybody else gets the task unchanged.
         """
         oversees = self.user.roles_today & {Role.OFFICE, Role.AUDITOR}
         if not oversees or self.is_standing_in or department in {None, *self.user.department_ids_today}:
@@ -378,7 +385,7 @@ class TaskSource:
         return replace(task, verb=late_verb, button="状況を確認", step_url="", is_awaited=not is_late)
 
     def entry(self, row: Any, **fields: Any) -> Iterator[Due]:
-        """Yield the row's calendar entry, built from the source's declared attributes; nothing if it has no day.
+        """Yield the row's calendar entry, titled by the `calendar_name` template; nothing without a day or `calendar`.
 
         `fields` overrides the entry's values.
         """

@@ -14,9 +14,10 @@ register = template.Library()
 
 @register.simple_tag(takes_context=True)
 def csrf_token(context: Context, url: str = "") -> str:
-    """Render Django's CSRF field, followed by a hidden field with the page token.
+    """Render Django's CSRF field, and a hidden token that identifies this page view and how current its data was.
 
-    Pass `url` if the form posts to another page's action in `organization.permissions.version_checked_actions`.
+    Pass `url` if the form posts to another page whose action rejects outdated data
+    (`organization.permissions.version_checked_actions`).
     """
     field: str = CsrfTokenNode().render(context)
     request = getattr(context, "request", None) or context.get("request")

@@ -111,9 +111,9 @@ class Comparison:
 
 
 def _in_turn(sides: Sequence[Callable[[], Cost]], rounds: int) -> list[tuple[Cost, ...]]:
-    """Call the sides alternately for `rounds` rounds, and return each side's costs.
+    """Call the measuring functions `sides` alternately for `rounds` rounds, and return each one's measurements.
 
-    Warms up unless there is one round.
+    Each is first called once to warm up, unless there is only one round.
     """
     if rounds > 1:
         for side in sides:

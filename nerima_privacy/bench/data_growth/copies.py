@@ -65,7 +65,7 @@ class Original:
 
 @transaction.atomic
 def record(work: Callable[[], Model], day: date) -> Original:
-    """Run `work`, return the rows that it added as an Original, and roll them back.
+    """Run `work` to create one benchmark case, return its rows as a template for copies, and roll them back.
 
     `work` must return the case that it creates.
     """

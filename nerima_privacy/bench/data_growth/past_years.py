@@ -55,7 +55,7 @@ Originals = dict[str, copies.Original]
 
 
 def record_originals() -> Originals:
-    """Record one completed case of each kind, for copying into past years.
+    """Run one sample case of each kind to completion, and capture its rows for copying into past years.
 
     Call it before the demo's samples are loaded, while documents need no approval yet.
     """

@@ -54,9 +54,9 @@ def prepare_contracts(count: int, this_year: int) -> list[OutsourcingVersion]:
 
 
 def add_renewals(present: Sequence[OutsourcingVersion], year: int) -> None:
-    """Give each contract a past version for fiscal `year`, and the approved renewal (年度更新) that ended that version.
+    """Add benchmark data: for each contract, a version for the past fiscal `year` and the renewal that ended it.
 
-    Call this for the oldest year first.
+    The yearly renewal (年度更新) is stored as approved. Call this for the oldest year first.
     """
     by_department: dict[int, list[OutsourcingVersion]] = defaultdict(list)
     for version in present:

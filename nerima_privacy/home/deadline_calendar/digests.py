@@ -16,9 +16,9 @@ _MOST_LISTED = 50
 
 
 def merge_busy_months(dues: Sequence[Due], today: date, department: str = "") -> list[Due]:
-    """Return `dues` sorted by day, with a busy category's deadlines merged into one entry per month.
+    """Return `dues` sorted by day, merging a category's deadlines into one entry per month where there are many.
 
-    Its overdue deadlines form one entry of their own. Legal deadlines and events are never merged.
+    Overdue deadlines are merged separately. Legal deadlines and events are never merged.
     """
     totals = Counter(due.category for due in dues)
     entries = []

@@ -98,8 +98,8 @@ def load_samples(ward: str, today: date) -> None:
 def finish(ward: str, loaded_on: str) -> None:
     """Finish loading the demo: issue last year's annual report, then verify and index the audit trail.
 
-    These steps need the committed chain, and the first pages do not need them. The queue may run this twice, or a user
-    may do a step first, so completed steps are skipped.
+    This runs after the load is committed, because the audit trail is signed only at commit; the demo is usable without
+    it. The queue may run this twice, or a user may do a step first, so completed steps are skipped.
     """
     scenario = scenario_of(ward, date.fromisoformat(loaded_on))
     with request_id(uuid.uuid4().hex):

@@ -59,8 +59,9 @@ def load_records(scenario: Scenario) -> None:
 
 
 def import_linkages(scenario: Scenario) -> Story:
-    """Have the office import the two linkages (電算結合) of the README's tour, and later more up to the fixture's
-    total.
+    """Import the demo's sample computer linkage records (電算結合) as the privacy office, in two batches.
+
+    First come the two that the README's tour uses, and on a later day the rest, up to the fixture's total.
     """
     rows = []
     for item in (scenario.data["audited_linkage"], scenario.data["printed_linkage"]):
@@ -99,9 +100,9 @@ def _save(
 def _theme_pattern_combinations(
     scenario: Scenario, patterns: Sequence[Values]
 ) -> Iterator[tuple[str, Values, ActivityVersion]]:
-    """Yield (theme, pattern, activity) for each combination that has a sample activity.
+    """Yield (theme, pattern, activity) for each subject area and sample record template that have a sample activity.
 
-    The order is staggered, so that adjacent rows in a list differ in both theme and pattern.
+    The order is staggered, so that adjacent rows in a list differ in both.
     """
     themes = list(dict.fromkeys(theme for theme, _ in scenario.activities))
     for turn in range(len(patterns)):
@@ -249,7 +250,7 @@ def _files_of(activity_id: int, day: date) -> list[PersonalFileVersion]:
 
 
 def settle_file_duties(scenario: Scenario) -> None:
-    """Publish one sample file entry and remove another (消除), backdating both to when they were due.
+    """Add one sample file to the public file register and remove another (消除), each dated when it was due.
 
     The samples with fixed dates would otherwise leave these two duties outstanding.
     """

@@ -27,9 +27,9 @@ NOTE = f"{MARK}実際の区の運用状況ではありません。"
 
 
 def carry_over_earlier_years(scenario: Scenario) -> None:
-    """Record invented carried-over totals for the fiscal years before last year.
+    """Add demo totals for the fiscal years before last year, as if counted before this system was introduced (移行値).
 
-    They give last year's report a year to compare with, and leave no gap in the trends.
+    They give last year's annual report a year to compare with, and leave no gap in the trends.
     """
     for year in range(FIRST_YEAR, scenario.last_year):
         step = year % 4

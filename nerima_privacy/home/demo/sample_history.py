@@ -29,7 +29,11 @@ def past_stories(scenario: Scenario) -> list[Story]:
 
 
 def _record(scenario: Scenario, item: Mapping[str, Any]) -> LinkageVersion:
-    """Return the linkage that a story changes: the one shown to the auditor, or else an unmodified sample."""
+    """Return the sample record of a computer link (電算結合) that the demo action `item` changes.
+
+    That is the record shown to the auditor if `item` has `is_audited`, and otherwise an unmodified one of the item's
+    department.
+    """
     if item.get("is_audited"):
         partner = scenario.data["audited_linkage"]["values"]["partner_name"]
         return LinkageVersion.objects.as_of(scenario.today).get(partner_name=partner)

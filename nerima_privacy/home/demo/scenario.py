@@ -84,7 +84,10 @@ class Scenario:
 
     @cached_property
     def activities(self) -> dict[tuple[str, str], ActivityVersion]:
-        """A dict from (theme, kind of work) to the sample activity, for those in force since before April 2022."""
+        """The demo's generated activities, keyed by the (theme, kind of work) that each was generated from.
+
+        Only those in force since before April 2022 are included.
+        """
         rows = ActivityVersion.objects.as_of(self.today).filter(valid_from__lt=fiscal_year.first_day(2022))
         by_name = {row.name: row for row in rows.select_related("activity", "department__parent__parent")}
         made = samples(read_samples(self.ward))

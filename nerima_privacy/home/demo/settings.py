@@ -64,7 +64,10 @@ def _name_sender(scenario: Scenario) -> None:
 
 
 def _number_forms(scenario: Scenario) -> None:
-    """Enter the fixture's form numbers in the current layouts. The default layouts under the Act have no numbers."""
+    """Put the demo data's form numbers into the current print layouts.
+
+    The default layouts under the national Act have no form numbers.
+    """
     numbers = scenario.data["form_numbers"]
     today = scenario.today
     for layout in SheetLayout.objects.as_of(today).filter(code__in=numbers):

@@ -47,7 +47,10 @@ class QuestionsForm(ProjectForm):
             self.add_error("days", f"条例の日数を、1～{STATUTORY_DAYS - 1}の数字で入力してください。")
 
     def answers(self) -> Answers:
-        """Return the answers that are valid so far, or the initial name and default duties if the form is unbound."""
+        """Return the answers to the initial setup questions that are valid so far.
+
+        An unbound form gives the initial `name` and the default `duties`.
+        """
         if not self.is_bound:
             return Answers(name=self.initial.get("name", ""), duties=_USUAL)
         self.is_valid()

@@ -40,7 +40,10 @@ class Setting(NamedTuple):
 
     @property
     def url(self) -> str:
-        """The URL of the page that edits this setting. A master's form then returns to the list of open settings."""
+        """The URL of the page that edits this setting.
+
+        A master data form then returns to the list of unmade settings.
+        """
         url = reverse(self.page, args=[self.code] if self.code else [])
         if self.page in ("create_master", "change_master"):
             url += f"?next={reverse('first_steps')}"
@@ -56,7 +59,7 @@ def _without(model: type[Model], **conditions: object) -> Callable[[], QuerySet]
 
 
 def _unconfirmed_terms() -> QuerySet:
-    """Return the unconfirmed term policies under the Act, excluding those whose validity has ended."""
+    """Return the current and future rules for request deadlines under the Act (期限の方針) that are unconfirmed."""
     return TermPolicy.objects.filter(regime=Regime.ACT, is_confirmed=False).exclude(valid_to__lte=timezone.localdate())
 
 

@@ -44,15 +44,19 @@ class RowGroup:
 
     @cached_property
     def current(self) -> RowGroup:
-        """The group of rows shown outside the collapsed sections.
+        """The rows that the home page shows directly, outside its collapsed sections, as a RowGroup.
 
-        It gets all of `rest`, as only these rows are ever cut.
+        It keeps the counts of tasks omitted for lack of room (`rest`).
         """
         return RowGroup([row for row in self.rows if row.is_current], self.rest)
 
     @property
     def urls(self) -> list[tuple[str, str]]:
-        """The (page URL, form URL) pair of each row that a single step completes."""
+        """The (page URL, form URL) of each row's task, for the rows that leave the home page after one form is
+        submitted.
+
+        Summary rows and rows with further tasks are left out.
+        """
         rows = [row for row in self.rows if not (row.folded or row.following or row.source.has_further_steps)]
         return [(row.task.url, row.task.step_url) for row in rows]
 
@@ -63,9 +67,10 @@ class RowGroup:
 
 
 def split_by_week(batch: Batch) -> list[Batch]:
-    """Split a batch into this week's tasks, later tasks and housekeeping, so that no summary row mixes them.
+    """Split one source's tasks into this week's, later ones and undated chores, so that no summary row mixes them.
 
-    A source returns its most urgent tasks first, so the unread tasks join the part with the last task read.
+    A source returns its most urgent tasks first, so those counted but not loaded join the part with the last one
+    loaded.
     """
     parts: dict[tuple[bool, bool], list[WorklistRow]] = defaultdict(list)
     for row in batch.rows:
@@ -77,9 +82,10 @@ def split_by_week(batch: Batch) -> list[Batch]:
 
 
 def _last_rank(rows: list[WorklistRow]) -> int:
-    """Return the highest rank among `rows`, ignoring handed-over tasks, or -1 if there are no others.
+    """Return the last position that any of `rows` has in its task source's order, or -1 if no row counts.
 
-    A handed-over task is shown whatever its day, so it says nothing about the tasks ranked after it.
+    A task for a referral (照会) or its answer that has reached the user does not count. It is shown whatever its due
+    day, so it says nothing about the tasks after it.
     """
     return max((row.rank for row in rows if not row.task.is_handed_over), default=-1)
 
@@ -121,7 +127,8 @@ def build_row_group(batches: Sequence[Batch], room: int) -> RowGroup:
 def _limit_rows(rows: list[WorklistRow], rest: Counter[TaskSource], room: int) -> RowGroup:
     """Return a RowGroup with at most `room` ordinary rows, and count the tasks of the dropped rows in `rest`.
 
-    The user's own prompt rows (such as legal duties), returned rows and later, collapsed rows are always kept.
+    Tasks to do at once (such as legal duties), work sent back for correction and rows in collapsed sections are kept
+    besides, unless they wait for somebody else.
     """
     kept: list[WorklistRow] = []
     others: list[WorklistRow] = []
@@ -160,10 +167,11 @@ def _is_same_task(row: WorklistRow, other: WorklistRow) -> bool:
 
 
 def _keeps_its_row(row: WorklistRow, batch: Batch) -> bool:
-    """Return whether a row stays separate when its batch is summarized.
+    """Return whether a task keeps its own home page row when the others of its source merge into a summary row.
 
-    Near legal deadlines and returned tasks always do. So do the user's prompt tasks, unless a prompt source has more
-    than the home page reads: an import can create the same legal duty for hundreds of files.
+    Tasks with a near legal deadline, and work sent back for correction, always do. So do tasks that the user must do at
+    once (`Priority.PROMPT`), unless their source has that priority and more tasks than the page loads: an import can
+    create the same legal duty for hundreds of files.
     """
     if row.tier is Tier.LEGAL or row.is_returned:
         return True
@@ -171,7 +179,7 @@ def _keeps_its_row(row: WorklistRow, batch: Batch) -> bool:
 
 
 def _rows_to_summarize(batch: Batch) -> list[WorklistRow]:
-    """Return the batch's rows to merge into a summary row, or [] if it has too few tasks.
+    """Return the rows of one task source to merge into a summary row on the home page, or [] if they are too few.
 
     Two are enough if their departments have no user account.
     """

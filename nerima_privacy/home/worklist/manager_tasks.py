@@ -63,9 +63,10 @@ def as_seen_by_head(row: WorklistRow) -> WorklistRow:
 
 
 def watched_by_office_head(source: TaskSource) -> TaskSource | None:
-    """Return a copy of the source that lets the office's head monitor its legal duties, without acting on them.
+    """Return a copy of the task source with which the privacy office's head monitors tasks that are legal duties.
 
-    Return None if the user is not the office's head, or the source has no `head_action`.
+    The head sees them without acting on them. Return None if the user is not that head, or the source has no
+    `head_action`.
     """
     if not source.head_action or Post.OFFICE_HEAD not in source.user.roles_today:
         return None
@@ -87,9 +88,9 @@ def as_seen_by_office_head(row: WorklistRow) -> WorklistRow:
 
 
 def with_approvals_for_duties(rows: list[WorklistRow]) -> list[WorklistRow]:
-    """Replace each monitored legal duty whose document awaits the head's approval with that approval's row.
+    """Merge two rows of the office head's task list: a legal duty that they monitor, and approving its document.
 
-    The approval takes over the duty's name, and its deadline unless that is later than the approval's own.
+    The approval's row remains. It takes over the duty's name, and its deadline unless that is later than its own.
     """
     own_keys = {row.task.key for row in rows if not is_watched(row.source)}
     duties = {key: row for row in rows if is_watched(row.source) for key in row.task.approvals if key in own_keys}

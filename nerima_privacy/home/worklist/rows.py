@@ -84,8 +84,8 @@ class WorklistRow(NamedTuple):
     def is_due_soon(self) -> bool:
         """Whether the task is due, or its work begins, by about the end of this week.
 
-        A prompt task is due soon in the last seven days before its deadline. A task without a day is due soon only if
-        its source allows no time for it.
+        A task with `Priority.PROMPT`, such as a legal one, is due soon in the last seven days before its deadline. A
+        task without a date is due soon only if its kind of task allows no time for it.
         """
         if self.is_prompt and self.task.countdown:
             return True
@@ -105,7 +105,7 @@ class WorklistRow(NamedTuple):
 
     @property
     def is_pressing_duty(self) -> bool:
-        """Whether the task is a legal duty that is late, due within a week, or outstanding without a date."""
+        """Whether the task is a legal duty and is shown directly on the home page, not in a collapsed section."""
         return bool(self.task.duty) and self.is_current
 
     @property

@@ -94,10 +94,10 @@ class CollapsibleSection:
 
 
 def collapsible_sections(own: RowGroup) -> list[CollapsibleSection]:
-    """Group the user's later and housekeeping tasks into collapsible sections by category.
+    """Group the user's to-dos that are not for this week, including housekeeping, into collapsible home page sections.
 
-    A section of later tasks starts open if it has a draft. All of them do if there are few and nothing else is shown,
-    since collapsing would save no space.
+    There is one section per category. A section with a saved draft starts open, and all do if there are few to-dos and
+    none for this week, since collapsing would save no space. The housekeeping section always starts closed.
     """
     groups: dict[str, list[WorklistRow]] = defaultdict(list)
     for row in own.rows:

@@ -32,9 +32,9 @@ class Attachment(NamedTuple):
 def documents_to_copy(
     names: list[str], pages: Mapping[str, PageSummary], setting: Setting
 ) -> Iterator[tuple[str, Attachment]]:
-    """Yield (name in the ZIP, Attachment) for each document among `names` that belongs to a listed public page.
+    """Yield (name in the ZIP, Attachment) for each document among `names` that belongs to one of the public `pages`.
 
-    The sheets of register entries are skipped, because each register's bound volume has them.
+    The documents of single register entries are skipped, because each register's combined document has them.
     """
     entries = assessments.entries(setting)
     titles = {url: f"{entry['name']}　{label}" for entry in entries for url, label in entry["files"]}

@@ -186,7 +186,9 @@ def listing(setting: Setting, sources: Iterable[Source] = SOURCES) -> dict[str, 
 
 
 def memo_key(setting: Setting) -> Hashable:
-    """Return a cache key for the state that a public result depends on besides its queries: `setting` and the ward."""
+    """Return a cache key for what a public page depends on besides its queries: `setting` and the municipality's
+    settings.
+    """
     return _digest(asdict(setting)), municipality.last_read()
 
 

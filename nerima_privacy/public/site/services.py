@@ -82,9 +82,9 @@ def edit_site(
 
 @transaction.atomic
 def publish_reports(*, on: date, actor: Actor) -> None:
-    """Turn on the publication of annual reports (運用状況) in the public policy in force.
+    """Turn on the publication of annual reports (運用状況), in the `PublicPolicy` that is in force.
 
-    Without a policy, the flag is set on the Ward and no policy is created.
+    Without a policy, the flag is set on the municipality's own row (`Ward`) and no policy is created.
     """
     rules.require_action(actor, "publish_reports")
     row = PublicPolicy.objects.select_for_update().as_of(on).first() or _locked_ward()

@@ -5,9 +5,9 @@ from nerima_privacy.reports.models import CommissionMatter
 
 
 def improvement_report(matter: CommissionMatter) -> str:
-    """Return the draft text of an improvement report: each finding of the visit with the improvement entered for it.
+    """Draft the report to the national privacy commission on its inspection: each finding with its improvement.
 
-    The text is empty if the visit has no findings.
+    The text is empty if the inspection has no findings.
     """
     parts = []
     findings = matter.findings.filter(is_removed=False).select_related("department__parent")

@@ -52,7 +52,10 @@ class VisitFindingListView(ListView):
 
 @require_GET
 def view_visitfinding(request: HttpRequest, pk: int) -> HttpResponse:
-    """Render a Commission finding. Its department may view it without having access to the visit's matter."""
+    """Show one finding from an on-site inspection by the Personal Information Protection Commission.
+
+    The department concerned may view it without having access to the rest of the Commission's case.
+    """
     user: Any = request.user
     finding = rules.find(_FINDINGS, user, "view_visitfinding", pk=pk)
     context = {"finding": finding, "sees_matter": rules.may(user, "view_commissionmatter")}

@@ -19,7 +19,7 @@ _PARTS = (("requesters", "requests"), ("published_files", "files"))
 
 
 def carried_over_errors(row: CarriedOverYear, on: date) -> dict[str, list[str]]:
-    """Validate a year's carried-over figures, and return the error messages by field.
+    """Validate the hand-entered annual report figures of a past year (移行値), and return the errors by field.
 
     The key "" has the errors of the whole row. `on` is today.
     """
@@ -52,9 +52,9 @@ def record_carried_over(*, year: int, values: Mapping[str, Any], on: date, actor
 def edit_carried_over(
     row: CarriedOverYear, *, values: Mapping[str, Any], lock: int, on: date, actor: Actor
 ) -> CarriedOverYear:
-    """Update a year's carried-over figures (移行値の編集). A cleared figure is counted from its register again.
+    """Update a past year's hand-entered annual report figures (移行値の編集).
 
-    Raises StaleEdit or ValidationError.
+    A cleared figure is counted from its register again. Raises StaleEdit or ValidationError.
     """
     rules.require_action(actor, "edit_carried_over")
     row = CarriedOverYear.objects.select_for_update().get(pk=row.pk)
@@ -64,7 +64,7 @@ def edit_carried_over(
 
 @transaction.atomic
 def enter_report_figures(year: int, *, values: Mapping[str, Any], lock: int, on: date, actor: Actor) -> CarriedOverYear:
-    """Create or update a year's carried-over figures from the annual report's page.
+    """Create or update a past year's hand-entered figures (移行値) from the annual report's page.
 
     Raises StaleEdit or ValidationError.
     """
@@ -86,14 +86,18 @@ def _save(row: CarriedOverYear, values: Mapping[str, Any], on: date, actor: Acto
 
 @dataclass(frozen=True)
 class Completions:
-    """The completion status (登録完了の状況) of all registers, declared or presumed, which one form edits together."""
+    """The fiscal year from which each register lacks no entries (登録完了の状況), which one form edits together.
+
+    `declared` has the office's declarations. `presumed` names the undeclared registers that count as complete because
+    they were in use before this could be declared.
+    """
 
     declared: Mapping[str, RegisterCompletion]
     presumed: frozenset[str]
 
     @classmethod
     def read(cls, *, locking: bool = False) -> Completions:
-        """Load the completion status of all registers, locking the declarations if `locking` is set."""
+        """Load which registers are declared or presumed to lack no entries. `locking` locks the declarations."""
         rows = RegisterCompletion.objects.select_for_update() if locking else RegisterCompletion.objects.all()
         declared = {row.register: row for row in rows}
         return cls(declared, frozenset(PresumedCompletion.objects.values_list("register", flat=True)) - set(declared))
@@ -106,7 +110,7 @@ class Completions:
 
 @transaction.atomic
 def declare_registers(*, years: Mapping[str, int | None], lock: int, actor: Actor) -> None:
-    """Declare from which fiscal year each register is complete (台帳の登録完了).
+    """Declare from which fiscal year on each register lacks no entries (台帳の登録完了).
 
     `years` maps a ReportedRegister to its first complete year, or to None if it is incomplete. Other registers are
     unchanged. Raises StaleEdit or ValidationError.

@@ -95,9 +95,7 @@ class DeclareRegistersView(ServiceFormView):
 
     @property
     def completions(self) -> services.Completions:
-        """The registers' completion status, reread on each access so that a conflict is compared with
-        the latest data.
-        """
+        """Which registers have been declared fully entered. It is reread on each access, to detect edit conflicts."""
         return services.Completions.read()
 
     def get_back_url(self) -> str:

@@ -12,15 +12,19 @@ from registry.filing.procedure.undo_effects import Effect, named
 
 
 def shares_of(activity: int, departments: Collection[int], on: date) -> QuerySet:
-    """Return the WorkDepartment rows that link `departments` to the activity's assessed works with duties on `on`."""
+    """Return the rows that list `departments` as responsible for an activity's work under privacy impact assessment.
+
+    Only work (事務) that has assessment duties on the day `on` counts.
+    """
     works = AssessedWork.objects.as_of(on).filter(activity=activity)
     rows = WorkDepartment.objects.standing().filter(department__in=departments, work__in=works)
     return rows.select_related("work").order_by("pk")
 
 
 def move_share(share: WorkDepartment, transferring: Transferring) -> None:
-    """Replace an assessed work's department with the target of a transfer, or remove it if the target is already
-    listed.
+    """Move a department's responsibility for work under privacy impact assessment to the target of a transfer.
+
+    If the target department is already listed for that work (事務), the row `share` is removed instead.
     """
     target = transferring.target
     others = WorkDepartment.objects.standing().filter(work=share.work_id).exclude(pk=share.pk)
@@ -32,8 +36,9 @@ def move_share(share: WorkDepartment, transferring: Transferring) -> None:
 
 
 def blocking_works(version: ActivityVersion) -> Iterator[Effect]:
-    """Yield an Effect that blocks undoing an activity's first registration while assessed works refer to
-    the activity.
+    """Yield an obstacle to undoing an activity's first registration if work under assessment refers to the activity.
+
+    That is work (事務) that is subject to a privacy impact assessment.
     """
     works = AssessedWork.objects.standing().filter(activity=version.activity_id)
     if version.replaces_id is None and (names := named(works)):

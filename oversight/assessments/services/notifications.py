@@ -34,8 +34,9 @@ def notifying_office(row: Assessment, on: date, actor: Actor) -> Iterator[None]:
 
 
 def _step_of_the_office(pk: int, on: date) -> str:
-    """Return the label of the office's next step for the saved assessment `pk`, or "" if it is not the
-    office's turn.
+    """Return the label of the privacy office's next step in the privacy impact assessment `pk`.
+
+    Return "" if it is not the office's turn.
     """
     if procedure.to_review(on).filter(pk=pk).exists():
         return procedure.REVIEW.label

@@ -15,10 +15,11 @@ from oversight.assessments.services.rows import locked_assessment
 
 @transaction.atomic
 def show_assessment(row: Assessment, *, is_shown: bool, actor: Actor, opinions_to: str = "") -> Assessment:
-    """Post the assessment on the public pages with its latest reports (評価書), or take it down if not `is_shown`.
+    """Post a My Number privacy assessment and its latest reports (評価書) publicly, or take it down if not `is_shown`.
 
-    What the public sees is stored as a snapshot. Raises DomainError if there is no hearing or no report, and
-    ValidationError for a hearing without `opinions_to`.
+    What the public sees is stored as a snapshot. An unfinished assessment is posted as a call for comments, and
+    `opinions_to` says where to send them. Raises DomainError if there is no report, or if an unfinished one has no
+    comment period; and ValidationError if an unfinished one has no `opinions_to`.
     """
     row = locked_assessment(row, actor, "show_assessment", runs=False)
     if not is_shown:

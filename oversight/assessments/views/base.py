@@ -18,18 +18,21 @@ _IN_A_ROW = ["count_assessed_work", "start_assessment", SHEET, "hear_assessment"
 
 
 class WorkFormView(ServiceFormView):
-    """Base view for a form about the assessed work (事務) in the URL, or about one of its related rows."""
+    """Base view for a form about an `AssessedWork` (事務): work that needs a My Number privacy impact assessment.
+
+    The URL names the work. The form may also be about one of its related rows.
+    """
 
     list_page = ("特定個人情報保護評価", "assessed_work_list")
     goes_on = True
 
     @cached_property
     def subject(self) -> Any:
-        """The assessed work in the URL, against which the permission is checked; None if the URL names none."""
+        """The `AssessedWork` in the URL, against which the permission is checked; None if the URL names none."""
         return self.find(AssessedWork.objects.standing()) if self.kwargs else None
 
     def get_object(self) -> Any:
-        """Return the assessed work. Subclasses override this to return one of its related rows."""
+        """Return the `AssessedWork` in the URL. Subclasses override this to return one of its related rows."""
         return self.subject
 
     def get_next_url(self, result: Any) -> Any:
@@ -55,7 +58,7 @@ class WorkFormView(ServiceFormView):
 
 
 class AssessmentFormView(WorkFormView):
-    """Base view for a form about the assessment in the URL, or else about the work's running assessment."""
+    """Base view for a form about one privacy impact assessment: the one in the URL, or else the one in progress."""
 
     def get_object(self) -> Any:
         """Return the assessment in the URL, or else the running one. Raises NotRunning if there is none."""

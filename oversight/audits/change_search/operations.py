@@ -34,7 +34,7 @@ Formers = Mapping[int, Mapping[str, str]]  # former texts by label, keyed by the
 
 
 def _changes_only_position(row: IndexedChange) -> bool:
-    """Return whether the row changed only a line's position, which happens when another line is inserted."""
+    """Return whether an audit trail row only changes a list item's position, as when another item is inserted."""
     fields = indexed_fields(row.register)
     names = {fields[label].name if label in fields else "" for label, _, _ in row.changes}
     return names == {"position"} and not row.is_creation
@@ -54,9 +54,9 @@ class _Record:
 
     @property
     def main(self) -> IndexedChange:
-        """The row that best represents what the operation did to this record.
+        """The audit trail row that best represents what one user action did to this record.
 
-        A plain save is used only if there is no other step, because a step often saves its form first.
+        A plain save is used only if there is no other row, because a workflow step often saves its form first.
         """
         own = [
             row for row in self.rows if not (actions.is_incidental(row.action) or _changes_only_position(row))
@@ -80,7 +80,10 @@ class _Record:
         return [(change.label, change.after) for change in self.changes] == [_STRUCK_OUT]
 
     def weight(self) -> tuple[bool, ...]:
-        """Return the record's sort key. The record with the greatest key is the operation's main record."""
+        """Return a sort key that ranks the records written by one user action.
+
+        The greatest is the action's main record.
+        """
         return (
             not actions.is_incidental(self.main.action),
             *(self.first.register == register for register in SUMMARIES),
@@ -123,9 +126,9 @@ class Operation:
         self._sought: Sequence[str] = ()
 
     def _owning_record(self, part: _Record) -> _Record:
-        """Return the record that owns `part`, or `part` itself if the operation has no single owner for it.
+        """Return the parent record of the child row `part`, or `part` itself unless the user action wrote exactly one.
 
-        A list line such as 「2名分」 means little alone, so the owner gives the operation its title.
+        A child row such as 「2名分」 means little alone, so the parent gives the action its title.
         """
         if part.first.register in _VERSIONS:
             return part
@@ -135,10 +138,10 @@ class Operation:
 
     @property
     def act(self) -> IndexedChange:
-        """The row whose action gives the operation its name.
+        """The audit trail row whose action names this user action in the search results.
 
-        Some steps take precedence over the main record's row: an approval (決裁) also writes the record being approved,
-        and carrying out a disclosure (実施) may also close its request.
+        Some actions take precedence over the main record's row: an approval (決裁) also writes the record being
+        approved, and carrying out a disclosure (実施) may also close its request.
         """
         rows = (row for record in self._records for row in record.rows)
         return next((row for row in rows if row.action in _LEADING_STEPS), self.lead)
@@ -152,9 +155,9 @@ class Operation:
 
     @property
     def url(self) -> str:
-        """The URL of this operation on its record's history page.
+        """The URL of this user action on its record's history page.
 
-        A proposal's step links to one of its record sheets.
+        An action on a proposal links to one of the proposal's record sheets (記録票), if it wrote any.
         """
         row = self._whole.main
         if row.register == _PROPOSAL and self._sheets:
@@ -174,7 +177,7 @@ class Operation:
 
     @property
     def has_other_subjects(self) -> bool:
-        """Whether the operation also changed records that its title and `about` do not cover."""
+        """Whether the user action also changed records other than those that its title and `about` text describe."""
         others = [record for record in self._records[1:] if record.changes]
         if self.lead.register == _PROPOSAL:
             others = [record for record in others if record.first.register not in _SHEETS]
@@ -226,9 +229,9 @@ class Operation:
         return FieldChange(struck.first.register_name, before, after or "取消し", is_whole=True)
 
     def _owner(self, record: _Record) -> str:
-        """Return the name shown with the record's changes, or "" if the record's status changed.
+        """Return the name shown with a record's changes in the audit trail search, or "" if its status changed.
 
-        The name is "another version" (別の版) for the previous version, which an acceptance also ends.
+        The previous version, which is ended when a new one is accepted, is named "another version" (別の版).
         """
         if record.has_status_change:
             return ""
@@ -267,8 +270,8 @@ def with_contract_titles(operations: list[Operation]) -> list[Operation]:
 
 
 def former_texts_by_sequence(rows: Iterable[IndexedChange]) -> Formers:
-    """Return the replaced version's texts for each row that creates a version from another, keyed by the row's
-    sequence.
+    """Return a dict from the sequence number of each audit trail row that creates a version to the replaced one's
+    texts.
 
     Runs two queries for each register in which a row creates a version.
     """

@@ -37,7 +37,7 @@ class _Group(NamedTuple):
 
 
 def _by_operation(rows: QuerySet[IndexedChange]) -> QuerySet[IndexedChange]:
-    """Exclude the system's rows, and annotate each remaining row with its operation's key as `group`."""
+    """Keep only the audit trail rows that people wrote, annotated with their operation's key as `group`."""
     key = Coalesce("operation", "sequence") if grouping.ungrouped().exists() else F("operation")
     return rows.filter(BY_PERSON).annotate(group=key)
 
@@ -107,9 +107,9 @@ def _operations(
 
 
 def _other_rows(groups: Sequence[_Group], *, may_be_parts: bool) -> QuerySet[IndexedChange]:
-    """Return the summary rows of these operations, and their first rows too if `may_be_parts` is true.
+    """Return the audit trail rows that describe each of these user operations as a whole, such as an import run.
 
-    The search's filters are not applied.
+    With `may_be_parts`, also return the first rows that each operation wrote. The search's filters are not applied.
     """
     wanted = Q(register__in=SUMMARIES)
     if may_be_parts:
@@ -119,9 +119,10 @@ def _other_rows(groups: Sequence[_Group], *, may_be_parts: bool) -> QuerySet[Ind
 
 
 def _unmatched_rows(first_rows: Sequence[IndexedChange], found: Sequence[IndexedChange]) -> list[IndexedChange]:
-    """Return the rows of `first_rows` that the search did not find.
+    """Return the audit trail rows in `first_rows`, all from one user operation, that the search did not match.
 
-    For a large operation, such as an import, return only its summary rows, because the others concern other records.
+    For a large operation, return only the rows that describe it as a whole (the import run, organization change or
+    activity transfer), because the others concern other records.
     """
     is_small = len(first_rows) < _MOST_ROWS // 2 and set(found) <= set(first_rows)
     return [row for row in first_rows if row not in found and (is_small or row.register in SUMMARIES)]

@@ -12,7 +12,10 @@ from oversight.audits.change_search.field_changes import indexed_fields
 
 
 def former_texts(register: str, keys: Collection[int]) -> dict[int, dict[str, str]]:
-    """Return a dict from version id to the texts, by field label, that the replaced version had when it was copied."""
+    """Return {version id: {field label: text}} with the texts that each version in `keys` was copied from.
+
+    These are the texts of the version that it replaces, as they were when the new version was created.
+    """
     history = apps.get_model(register).history
     replaced = history.filter(id=OuterRef("replaces_id"), history_date__lte=OuterRef("history_date"))
     copies = history.filter(id__in=keys, history_type="+", replaces__isnull=False).order_by()

@@ -40,7 +40,7 @@ class RotationLine:
 
 
 class Schedule:
-    """The status of the audit rotation in the fiscal year of `day`, as of that day.
+    """The progress of the multi-year plan for auditing each section (課) in turn, as of `day` in its fiscal year.
 
     Runs five queries, plus those for the risk factors if they are requested.
     """
@@ -80,17 +80,19 @@ class Schedule:
         return RotationLine(department, waiting or min(turns.values(), default=None), state, last, planned, found)
 
     def _turns_of(self, line: set[int]) -> dict[int, int]:
-        """Return the assigned fiscal year by department id, for a section and its predecessors (`line`).
+        """Return a dict from department id to its planned audit year, for a section and its predecessors (`line`).
 
-        A turn given to a successor replaces the turns of its predecessors.
+        A year assigned to a successor replaces those of its predecessors.
         """
         given = [pk for pk in line if pk in self._turns]
         replaced = {earlier for pk in given for earlier in self.lineage.with_predecessors(pk) - {pk}}
         return {pk: year for pk in given if pk not in replaced and (year := self._turns[pk])}
 
     def _was_audited(self, department: int, settled: list[Audit]) -> bool:
-        """Return whether the department or a successor has had one of the `settled` audits since the
-        plan's first year.
+        """Return whether one of the `settled` audits covered the department or a successor during the current audit
+        plan.
+
+        Audits count from the plan's first fiscal year, or from this fiscal year if there is no plan.
         """
         first = self.rotation.first_year if self.rotation else self.year
         within = (one for one in settled if one.fiscal_year >= first)

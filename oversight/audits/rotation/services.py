@@ -66,9 +66,9 @@ def assign_turn(
 
 @transaction.atomic
 def cancel_rotation(rotation: AuditRotation, *, reason: str, actor: Actor) -> AuditRotation:
-    """Cancel the rotation plan, so that no section is due under it. Existing audits are kept.
+    """Cancel a multi-year audit plan (中期監査計画), so that no section is due for an audit under it.
 
-    Raises DomainError, ReasonRequired.
+    Existing audits are kept. Raises DomainError, ReasonRequired.
     """
     rotation = locks.lock_and_authorize(rotation, actor, "cancel_rotation")
     if rotation.is_cancelled:
@@ -79,7 +79,7 @@ def cancel_rotation(rotation: AuditRotation, *, reason: str, actor: Actor) -> Au
 
 @transaction.atomic
 def restore_rotation(rotation: AuditRotation, *, reason: str, actor: Actor) -> AuditRotation:
-    """Restore a cancelled rotation plan. Raises DomainError, ReasonRequired."""
+    """Restore a cancelled multi-year audit plan (中期監査計画). Raises DomainError, ReasonRequired."""
     rotation = locks.lock_and_authorize(rotation, actor, "restore_rotation")
     if not rotation.is_cancelled:
         raise DomainError("この中期監査計画は、取り消されていません。")

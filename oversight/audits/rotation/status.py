@@ -28,10 +28,10 @@ class AuditFigures:
 
     The first four count sections, so they are 0 or 1 except for `WARD`.
 
-    due       its turn has come, or it has an audit in the year
+    due       the multi-year audit plan makes it due, or it has an audit in the year
     audited   no audit is outstanding, and an audit of the year is finalized
     waiting   an audit is outstanding, and the year is not over
-    missed    the year of its turn ended without an audit
+    missed    the year planned for it ended without an audit
     findings  findings of audits held by the day that are not confirmed as corrected; includes `overdue_findings`
     """
 

@@ -67,9 +67,9 @@ class RotationListView(ListView):
 
     @cached_property
     def as_of(self) -> AsOf:
-        """The as-of date of the list.
+        """The date for which the list shows each section's audit status.
 
-        With `?plan=` and no `?as_of=`, it is the day within that plan nearest to today.
+        With `?plan=` (a multi-year audit plan) and no `?as_of=`, it is the day within that plan nearest to today.
         """
         asked = super().as_of
         plan = AuditRotation.objects.filter(pk=key).first() if (key := self._plan_key()) else None

@@ -35,7 +35,10 @@ def replace_sample_items(*, actor: Actor, on: date) -> list[AuditItem]:
 
 @transaction.atomic
 def fill_item_registers(*, actor: Actor) -> None:
-    """Fill in the blank `register` of each standard audit item that nobody has edited, from this release's defaults."""
+    """Set which register is checked before an audit (`register`) on each standard checklist item that lacks one.
+
+    The values are this release's defaults. Items that somebody has edited are skipped.
+    """
     registers = {item["text"]: item["register"] for item in standard_items() if item["register"]}
     for item in AuditItem.objects.filter(register="", text__in=registers).select_for_update():
         if item.history.count() == 1:

@@ -23,9 +23,10 @@ class Approval:
 
 @dataclass(frozen=True)
 class ApprovedRequest:
-    """A renewal (年度更新) or plan change (予定の変更) that is approved as a whole.
+    """An approved request that rewrote register entries, as found in the audit trail.
 
-    It then writes versions under one of `actions`.
+    It is a yearly contract renewal (年度更新), or a request to move a planned date or cancel a planned end
+    (予定の変更). It is approved as a whole, and then writes versions under one of `actions`.
     """
 
     carried_out: Write
@@ -57,7 +58,10 @@ def renewal_requests(writes: Sequence[Write]) -> Iterator[ApprovedRequest]:
 
 
 def plan_requests(writes: Sequence[Write]) -> Iterator[ApprovedRequest]:
-    """Yield the accepted plan changes (予定の変更) in the history rows of an entry's plan changes."""
+    """Yield the accepted requests to move a register entry's planned date or cancel its planned end (予定の変更).
+
+    `writes` are the history rows of such requests.
+    """
     authors: dict[int, Write] = {}
     approvals: dict[int, Approval] = {}
     for write in writes:

@@ -25,9 +25,10 @@ _REPEATED = {
 def details_of(
     writes: Sequence[Write], names: ValueFormatter, traced: Collection[str], version_names: dict[int, str]
 ) -> list[Change]:
-    """Return the net change (first and last value) of each untraced column that the writes changed.
+    """Return the first and last value of each secondary column, such as an effective date, that the writes changed.
 
-    `traced` names the version's columns to skip, because they are shown as fields.
+    `traced` names the columns of the register entry's version to skip, because the change history shows them
+    separately.
     """
     net: dict[tuple[object, str], Change] = {}
     for write in writes:

@@ -23,7 +23,7 @@ class Credit:
 
 @dataclass(frozen=True)
 class MarginLine:
-    """The history note beside one cell, or for a field that the sheet does not print.
+    """The note on a change history page that says who wrote one cell of a form, or a field that it does not print.
 
     If `credit` is None, `remark` explains why no author is shown.
     """
@@ -66,7 +66,7 @@ class LaterVersion:
 
 @dataclass(frozen=True)
 class ReplyLine:
-    """A reviewer's comment with its reply, where the cell was left unchanged."""
+    """A reviewer's comment and its reply on a change history page, where the commented cell was left unchanged."""
 
     version_name: str
     comment: str
@@ -77,7 +77,7 @@ class ReplyLine:
 
 @dataclass(frozen=True)
 class ChangeLine:
-    """The changes of one step that share a reason and an approval."""
+    """The field changes, from one step in a register entry's history, that share a reason and an approval."""
 
     credit: Credit
     reason: str
@@ -116,7 +116,7 @@ class StepLine:
 
 @dataclass(frozen=True)
 class StepGroup:
-    """A group in the list of steps: one step that changed fields, or consecutive steps that changed none.
+    """A group in a register entry's change history: one step that changed fields, or a run of steps that changed none.
 
     `lines` are newest first.
     """

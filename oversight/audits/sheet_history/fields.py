@@ -51,7 +51,10 @@ class TracedField:
 def traced_column(
     model: type[models.Model], name: str, cell: str, label: str = "", *, starts_blank: bool = False
 ) -> TracedField:
-    """Return a TracedField that reads the model field `name` and is printed in `cell`."""
+    """Return a TracedField, which shows the changes of the model field `name` in a sheet's change history.
+
+    `cell` is where the sheet prints the field. `starts_blank` means that a new version does not copy the value.
+    """
     stored = next(field for field in model._meta.concrete_fields if field.name == name)
     return TracedField(name, label or str(stored.verbose_name), cell, partial(_column_text, stored), starts_blank)
 

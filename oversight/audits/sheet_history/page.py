@@ -43,10 +43,10 @@ _HIDDEN = "閲覧できない版での記入"
 
 
 class SheetHistory[Version: VersionModel]:
-    """The change history of a register entry, arranged around the sheet of the version `shown`.
+    """The change history of a register entry, arranged by the cells of the printed form of the version `shown`.
 
-    All versions are replayed, because a visible version may be a copy of a hidden one. Nothing of a hidden version is
-    shown.
+    The history of all versions is read, because a version that the reader may see can be a copy of one that they may
+    not. Nothing of such a hidden version is shown.
     """
 
     def __init__(self, entry: RegisterEntry[Version], shown: Version, today: date) -> None:
@@ -126,7 +126,7 @@ class SheetHistory[Version: VersionModel]:
         return Panel(title, changes, original, remark, self._replies_in(line.key))
 
     def changed_panels(self) -> list[Panel]:
-        """Return the panel of every cell with a change or a reply, in the order of the sheet."""
+        """Return the history details of every cell on the printed form that has a change or a reply, in form order."""
         panels = [self.cell_panel(line) for line in [*self.margin, *self.unprinted]]
         return [panel for panel in panels if panel.lines or panel.replies]
 
@@ -151,7 +151,7 @@ class SheetHistory[Version: VersionModel]:
 
     @cached_property
     def steps(self) -> list[StepLine]:
-        """The steps that the reader may see, newest first."""
+        """The lines of the register entry's change history that the reader may see, newest first."""
         return [
             StepLine(step.first.key, self._credit(step), self._labels(step), step.reason, self._state_of(step))
             for step in reversed(self._steps)
@@ -242,9 +242,9 @@ class SheetHistory[Version: VersionModel]:
         return replace(line, credit=self._credit_of(edits[-1]))
 
     def _chapter(self, pk: int) -> VersionSummary:
-        """Return the version's Chapter, which gives its number and status.
+        """Return the summary of the register entry's version `pk`, which gives its number and status.
 
-        A filing that was replaced by a merged copy takes that copy's Chapter.
+        A submitted version that never took effect, because a merged copy replaced it, gets that copy's summary.
         """
         own = self.chapters[pk]
         return own if own.period else self.chapters.get(self._merged_into(pk), own)
@@ -311,7 +311,7 @@ class SheetHistory[Version: VersionModel]:
         return list(dict.fromkeys(change.label for change in self._details(step)))
 
     def _is_continued(self, first: HistoryStep) -> bool:
-        """Return whether the first draft was finished in a later step."""
+        """Return whether some of the register entry's initial text was entered in a history step other than `first`."""
         return any(edit.is_original for step in self._steps if step is not first for edit in step.edits)
 
     def _state_of(self, step: HistoryStep) -> str:
@@ -325,9 +325,9 @@ class SheetHistory[Version: VersionModel]:
         return ""
 
     def _happened_after_shown(self, step: HistoryStep) -> bool:
-        """Return whether the step is not a draft edit and happened after the shown version was created.
+        """Return whether a history step happened after the displayed version was created, and is not a draft edit.
 
-        In the list, such a step would appear to concern the shown version.
+        In the history list, such a step would appear to concern the displayed version.
         """
         return self._state is not None and step.phase is None and step.first.when > self._state.created.when
 

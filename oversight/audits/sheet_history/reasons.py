@@ -21,7 +21,7 @@ class Reasons:
         self._of_filings = {version.pk: entry.filing_reason(version) for version in entry.versions}
 
     def of(self, edit: Edit) -> str:
-        """Return the reason for the edit, or "" if none was recorded."""
+        """Return why a field of a register entry was edited, or "" if no reason was recorded."""
         step = edit.step
         if step.phase is None:
             return step.reason
@@ -30,14 +30,20 @@ class Reasons:
         return self._replay.versions[edit.version].reason or self._of_filings[edit.version]
 
     def label_of(self, edit: Edit) -> str:
-        """Return the heading for the edit's reason: "reason" (理由) or "reason for the whole version" (版全体の理由).
+        """Return the heading for an edit's reason in a change history: "reason" (理由) or "reason for the whole
+        version".
 
-        A draft has one reason for all its cells, which may not explain each of them.
+        The latter (版全体の理由) is for an edit of a draft, which has one reason for all its fields that may not
+        explain each of them.
         """
         return "版全体の理由" if edit.step.phase and not edit.step.returned and self.of(edit) else "理由"
 
     def replies_on(self, key: str, fields: Sequence[TracedField]) -> Iterator[tuple[Comment, Write]]:
-        """Yield (comment, reply) for each comment on the cell that was answered without a change (修正せずに回答)."""
+        """Yield (comment, reply) for each reviewer's comment on the form's cell `key` that got a reply instead of a
+        fix.
+
+        That is the department's 修正せずに回答. Comments on any of `fields` count too.
+        """
         for comment in self._comments:
             if comment.place == key or any(self._is_about(comment, field) for field in fields):
                 yield from ((comment, answer) for answer in comment.answers if "reply" in answer.changed_columns)
@@ -49,8 +55,10 @@ class Reasons:
         return "\n".join(quotes)
 
     def _answered_elsewhere(self, edit: Edit) -> Iterator[Comment]:
-        """Yield the comments on the filing's other sheets that were answered in the HTTP request that
-        saved the edit.
+        """Yield the reviewer's comments that were answered in the same HTTP request as the edit, but are on other
+        forms.
+
+        These are the other forms that the department submitted together with the edited one.
         """
         saves = [save for save in edit.saves if save.request_id]
         for comment in self._comments:

@@ -24,7 +24,7 @@ _DRAFT = "draft"
 
 @dataclass
 class VersionState:
-    """The state of one version at the current point of the history replay."""
+    """One version of a register entry, as reconstructed so far while its history rows are read in order."""
 
     created: Write
     last: Write
@@ -44,9 +44,9 @@ class VersionState:
         return self.last.status == _DRAFT
 
     def note_first_day(self, edit: Edit) -> None:
-        """Flag the edit if its field stores the date on which this changed version takes effect.
+        """Set `edit.is_first_day` if the edited field holds the date on which this version replaces the previous one.
 
-        A changed version stores that date in the field where the previous version has the start of the period.
+        Such a version stores that date in the field where the previous version has the start of the period.
         """
         holds_first_day = edit.field.holds_first_day
         if self.base and holds_first_day and holds_first_day(self.last.row):
@@ -55,8 +55,7 @@ class VersionState:
             edit.follows_base = is_unfiled and edit.before == self.base.texts.get(edit.field.name)
 
     def note_decision(self, write: Write) -> None:
-        """Attach the approval or acceptance in `write` to the latest edit of each field that was edited on this
-        version.
+        """Attach the approval or acceptance in the history row `write` to the last edit of each field in this version.
 
         Earlier edits do not get it, because the approver saw only the latest text.
         """
@@ -68,9 +67,9 @@ class VersionState:
 
 
 class Replay:
-    """A replay of an entry's history rows, which attributes each field's text to the steps that wrote it.
+    """Reads a register entry's history rows in order, to find which user operation wrote each field's text.
 
-    `steps` is oldest first, and `versions` is keyed by primary key. Runs no queries.
+    `steps` has those operations, oldest first, and `versions` is keyed by primary key. Runs no queries.
     """
 
     def __init__(
@@ -92,7 +91,7 @@ class Replay:
             self._take(operation)
 
     def merged_into(self, pk: int) -> int:
-        """Return the id of the merged copy that has replaced version `pk`, or `pk` if there is none."""
+        """Return the id of the copy that replaced version `pk` when another change was merged into it, or else `pk`."""
         for version in reversed(self.versions.values()):
             if version.created.action == "carry_change" and _base_key(version.created) == pk:
                 return self.merged_into(version.pk)
@@ -202,9 +201,9 @@ class Replay:
     def _inherited_edits(
         self, version: VersionState, name: str, text: str, kind: ActionKind, *, is_rebased: bool
     ) -> list[Edit] | None:
-        """Return the earlier edits that produced `text` if this step only restores or copies it.
+        """Return the earlier edits that produced a field's `text`, if the current operation only restores or copies it.
 
-        Returns None if the step itself writes the text.
+        Returns None if the operation itself writes the text.
         """
         own = version.edits.get(name, [])
         if kind is ActionKind.UNDO:

@@ -35,9 +35,10 @@ def _without_council_reason(write: Write) -> Write:
 
 
 def _accepted(acceptance: Write, filing: Sequence[Write]) -> list[Write]:
-    """Return the acceptance, followed by a copy of it for the last state of each of the version's related rows.
+    """Return the history write that accepted a version, and a copy of it for each related row written while drafting.
 
-    The acceptance thus appears to have written those rows, such as the collecting forms (帳票).
+    The drafting writes in `filing` are hidden from the reader, so the acceptance appears to have written the last state
+    of those rows, such as the forms that collect the data (帳票).
     """
     # An import, a transfer (移管) or a renewal (年度更新) drafts and accepts at once, so no approval is hidden.
     has_filing = any(not write.is_in_same_request(acceptance) for write in filing)

@@ -33,7 +33,10 @@ _SHORT_LABELS = {
 
 
 class Phase(Enum):
-    """The stage at which a draft was edited, which determines the step's label."""
+    """When a draft register entry was edited, which determines the label of that line of its change history.
+
+    It was being created, was edited later, was a change to an earlier version, or had been returned by a reviewer.
+    """
 
     CREATION = auto()
     DRAFT = auto()

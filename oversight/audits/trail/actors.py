@@ -26,7 +26,10 @@ class Actors:
 
     @property
     def condition(self) -> Q:
-        """A Q object that filters IndexedChange to the rows written by these actors."""
+        """A Q object that filters the audit trail's index of changes to those made by these accounts or the system.
+
+        The system's changes match only if `names` has the key None.
+        """
         return Q(actor__in=self.names.keys() - {None}) | (Q(actor=None) if None in self.names else Q())
 
     @property

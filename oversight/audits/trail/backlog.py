@@ -21,9 +21,9 @@ def index_before_page() -> int:
 
 
 def index_before_export(request: HttpRequest) -> int:
-    """Index pending changes before an export, and return how many the file will lack.
+    """Update the audit trail's search index before an export, and return how many changes the export will lack.
 
-    With a large backlog, a browser's request continues as a job, which indexes everything first.
+    With a large backlog, a browser's request continues as a background job, which indexes everything first.
     """
     if isinstance(request, slow_requests.JobRequest):
         indexing.complete()
@@ -44,14 +44,20 @@ def _index_or_queue(most: int) -> int:
 
 
 def index_one_batch() -> int:
-    """Index one batch of changes in the worker, and return how many are left (0 if the database is read-only)."""
+    """Add one batch of changes to the audit trail's search index, and return how many are left.
+
+    Runs in the background worker. Returns 0 if the database is read-only.
+    """
     if not indexing.left() or connection.is_read_only:  # type: ignore[attr-defined]
         return 0
     return indexing.catch_up()
 
 
 def group_one_batch() -> bool:
-    """Group one batch of indexed changes into operations in the worker, and return whether more may be left."""
+    """Group a batch of the audit trail index's rows by user and HTTP request, and return whether more may be left.
+
+    Runs in the background worker.
+    """
     return not connection.is_read_only and grouping.catch_up()  # type: ignore[attr-defined]
 
 

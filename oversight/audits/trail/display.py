@@ -73,7 +73,7 @@ def fields_by_label(history: Any) -> dict[str, Any]:
 
 
 def coded_labels(history: Any) -> set[str]:
-    """Return the labels of the fields whose indexed text is a code or JSON."""
+    """Return the labels of a history model's fields that store a code or JSON rather than readable text."""
     return {
         label
         for label, field in fields_by_label(history).items()
@@ -82,7 +82,9 @@ def coded_labels(history: Any) -> set[str]:
 
 
 def subject(register: str, text: str) -> str:
-    """Return the display name of a row of the model labelled `register`, given its `__str__` as `text`."""
+    """Return a row's display name for the audit trail page, from its model's label `register` and its
+    `str()`, `text`.
+    """
     if register in _NAMED_BY_CODE:
         return registers.filter_label(register)
     if register in _NAMED_BY_DATE:
@@ -159,9 +161,10 @@ class StoredValues:
 
 
 def stored_values(trails: Iterable[Sequence[Any]], links: Iterable[Link]) -> list[StoredValues]:
-    """Return the signed values that each history row set, newest first. Encrypted personal data is omitted.
+    """Return the raw values that each history row set, as signed in the audit trail, newest first.
 
-    `trails` has one sequence of history rows for each part of a record.
+    `trails` has one sequence of history rows for each database row that makes up a record. Encrypted personal data is
+    omitted.
     """
     by_row = {(link.table, link.row): link for link in links}
     found = [one for rows in trails if rows for one in _stored_values(rows, by_row)]

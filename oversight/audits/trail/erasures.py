@@ -15,9 +15,9 @@ from oversight.audits.models import IndexedChange
 
 
 def blank_erased_texts(rows: Iterable[Erasure], **kwargs: object) -> None:
-    """Blank the unencrypted texts in the search index for the disclosure request of each erasure.
+    """Blank the unencrypted texts about erased disclosure requests in the audit trail's search index.
 
-    An erasure that lists nothing as remaining is skipped. Also used as a receiver of `rows_written`.
+    An erasure is skipped if its `remains` lists no unencrypted content. Also used as a receiver of `rows_written`.
     """
     for case in (one.case for one in rows if one.remains):
         tables, about = {model._meta.label_lower: model for model in names.tables()}, Q()

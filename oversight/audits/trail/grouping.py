@@ -17,9 +17,9 @@ _COLUMNS = ["request_id", "operation", "is_creation"]
 
 
 def note_request(row: IndexedChange, signed: Mapping[str, Any]) -> None:
-    """Set `request_id` and `is_creation` on a user's indexed change from `signed`, the values in its audit trail link.
+    """Set `request_id` and `is_creation` on a row of the audit trail's search index, if a user made the change.
 
-    Does not save.
+    `signed` has the values from the change's signed audit trail entry. Does not save.
     """
     if row.actor is not None:
         row.request_id = signed.get("request_id") or None
@@ -27,9 +27,10 @@ def note_request(row: IndexedChange, signed: Mapping[str, Any]) -> None:
 
 
 def group(rows: Sequence[IndexedChange]) -> None:
-    """Set `operation` on indexed changes, which must be oldest first. Does not save.
+    """Set `operation` on rows of the audit trail's search index, to group one user's changes in one HTTP request.
 
-    A long request may have rows in earlier batches, whose operation is reused.
+    `rows` must be oldest first. A long request may have rows in earlier batches, whose operation is reused. Does not
+    save.
     """
     stored = IndexedChange.objects.filter(request_id__in={row.request_id for row in rows if row.request_id})
     begun = stored.order_by().values_list("request_id", "actor").annotate(Min("operation"))
@@ -46,7 +47,7 @@ def ungrouped() -> QuerySet[IndexedChange]:
 
 
 def catch_up() -> bool:
-    """Group one batch of the changes that an earlier release indexed into operations.
+    """Apply `group` to one batch of the audit trail's index rows that an earlier release left ungrouped, and save.
 
     Return whether more may be left.
     """

@@ -70,7 +70,10 @@ _KEY_OF = {member: key for key, register in REGISTERS.items() for member in regi
 
 
 def key_of(model: str) -> str | None:
-    """Return the key of the register that has the model, such as `records.linkageversion`, or None if none has it."""
+    """Return the key of the register (台帳) under which the audit trail groups a model, or None if there is none.
+
+    `model` is a label such as `records.linkageversion`.
+    """
     return _KEY_OF.get(model) or _KEY_OF.get(model.partition(".")[0])
 
 

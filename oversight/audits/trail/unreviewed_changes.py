@@ -106,7 +106,7 @@ def _head_filed(model: type[TrackedModel]) -> Q:
 
 
 def _grants_abolition(model: type[TrackedModel]) -> Q:
-    """Return a Q object for the history rows written while registering a department's request to abolish the entry."""
+    """Return a Q for a register entry's history rows written when the office accepted a request to abolish it."""
     requests = model.history.filter(replaces=OuterRef("id"), ends_on__isnull=False, action__startswith="register_")
     return Q(Exists(requests.filter(request_id=OuterRef("request_id"))))
 
@@ -116,7 +116,7 @@ def _last_actor(actions: str) -> Subquery:
 
 
 def _by_kind(since: date, until: date, kinds: Mapping[str, Q], among: Q) -> dict[str, list[IndexedChange]]:
-    """Return the period's indexed changes that match `among`, listing each under the first of `kinds` that it matches.
+    """Return the period's audit trail changes that match `among`, each under the first of `kinds` that it matches.
 
     Each kind is limited to its newest `SHOWN` + 1 changes.
     """

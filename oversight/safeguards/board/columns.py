@@ -23,11 +23,11 @@ from registry.records.contracts.inspection_status import inspection_status
 
 
 class Cell(NamedTuple):
-    """One cell of the safeguards board: the status of one duty in one section.
+    """One cell of the overview of security duties (安全管理措置): the status of one duty in one section (課).
 
     listed      the URL of the list that the cell opens, and its number of rows
-    is_offices  the department cannot act yet or the office must, so nobody is reminded
-    is_flagged  the duty is done, but the office has yet to review what was found
+    is_offices  the department cannot act yet or the privacy office must, so nobody is reminded
+    is_flagged  the duty is done, but the privacy office has yet to review what was found
     """
 
     state: str
@@ -50,7 +50,7 @@ class Cell(NamedTuple):
 
 
 class Total(NamedTuple):
-    """One duty's totals for the whole municipality.
+    """The totals of one security duty (安全管理措置) for the whole municipality.
 
     `due` is the sum of the other three figures. `rule` is a text that says when the duty is due.
     """
@@ -80,7 +80,10 @@ def _total(counts: Mapping[str, int], url: str, unit: str, rule: str) -> Total:
 
 
 def _by_section(scope: Scope, duty: str, cells: Cells, rule: str) -> Column:
-    """Return the cells with a total that counts sections by state and links to the filtered board."""
+    """Return one security duty's overview column: its `cells`, and a total that counts the sections (課) by state.
+
+    The total links to the overview, filtered by that duty.
+    """
     counts = Counter(cell.state for cell in cells.values())
     return cells, _total(counts, f"{reverse('safeguard_board')}?year={scope.year}&duty={duty}", "課", rule)
 

@@ -29,7 +29,9 @@ _DAY = timedelta(days=1)
 
 
 def roster(scope: Scope) -> QuerySet[Designation]:
-    """Return the designations in force in the scope's departments on the scope's day."""
+    """Return the staff designations (指定) to safeguards posts or My Number work in the scope's
+    departments on its day.
+    """
     return Designation.objects.as_of(scope.day).filter(department__in=scope.departments).order_by()
 
 
@@ -45,9 +47,9 @@ class Work(NamedTuple):
 
 
 def works(scope: Scope, *, lasting_on: date | None = None) -> list[Work]:
-    """Return the works (事務) with My Number files in the scope's departments, each with whether it has handlers.
+    """Return each department's work (事務) that uses My Number files, with whether staff are designated to handle it.
 
-    After a department is split, a handler in any of its successors counts.
+    `scope` gives the departments and the day. After a department is split, a handler in any of its successors counts.
     """
     shares = WorkDepartment.objects.standing().filter(department__in=scope.departments, work__is_removed=False)
     shares = shares.exclude(work__ended_on__lte=lasting_on or scope.day).exclude(work__held_from__gt=scope.day)
@@ -200,9 +202,9 @@ class Period(NamedTuple):
 
 
 def systems(scope: Scope) -> list[LoggedSystem]:
-    """Return the scope's logged systems that were in use on any day of the year so far.
+    """Return the IT systems whose logs the scope's departments must review, if in use on any day of the year so far.
 
-    Returns [] if the plan does not track log reviews.
+    Returns [] if the year's safeguards plan does not track log reviews.
     """
     rows = LoggedSystem.objects.filter(department__in=scope.departments, valid_from__lte=scope.day)
     return list(rows.exclude(valid_to__lte=fiscal_year.first_day(scope.year))) if scope.plan.log_review else []

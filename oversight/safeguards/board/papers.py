@@ -57,7 +57,7 @@ def _holders(rows: Iterable[Designation], kind: str) -> str:
 
 
 def municipality_posts(scope: Scope) -> list[tuple[str, str]]:
-    """Return (title, holders' names) for each of the two municipality-wide posts."""
+    """Return (title, holders' names) for the chief security officer (総括責任者) and the audit officer (監査責任者)."""
     rows = list(Designation.objects.as_of(scope.day).filter(kind__in=WARD_POSTS))
     return [(scope.plan.title_of(kind), _holders(rows, kind) or "（未登録）") for kind in WARD_POSTS]
 
@@ -100,7 +100,10 @@ def designation_fragments(scope: Scope) -> list[str]:
 
 
 def evidence_pdf(board: Board, scope: Scope, allow_missing: bool) -> bytes:
-    """Return a PDF of the year's safeguards evidence for the scope's sections."""
+    """Return a PDF for inspectors on how the scope's sections met the year's security duties (安全管理措置).
+
+    A character that the fonts lack raises MissingGlyphs, or with `allow_missing` is printed as 〓.
+    """
     fragments = output.checked([evidence_fragment(board, scope)], allow_missing=allow_missing)
     return pdf.render(fragments, title=_evidence_title(scope))
 
@@ -110,9 +113,9 @@ def _evidence_title(scope: Scope) -> str:
 
 
 def evidence_fragment(board: Board, scope: Scope) -> str:
-    """Return the HTML of the year's safeguards evidence for the scope's sections.
+    """Return the HTML for inspectors on how the scope's sections met the year's security duties (安全管理措置).
 
-    The draft report's answers are included only if the scope covers all sections.
+    The summary table of draft report answers is included only if the scope covers all sections.
     """
     rows = [row for row in board.rows if row.department in scope.lines]
     is_whole, duties = len(rows) == len(board.rows), [duty for duty in Duty if duty in board.totals]
@@ -177,7 +180,10 @@ def _roster(scope: Scope) -> Iterator[Table]:
 
 
 def _ended(scope: Scope) -> QuerySet[Designation]:
-    """Return the scope's designations that have ended so far this year, except those continued by a reorganization."""
+    """Return the staff's designations to security roles that have ended so far this year in the scope's sections.
+
+    Those that a reorganization continued are left out.
+    """
     rows = Designation.objects.standing()
     within = rows.filter(valid_to__gt=fiscal_year.first_day(scope.year), valid_to__lte=scope.day)
     carried = rows.exclude(continues=None).values("continues")

@@ -58,7 +58,9 @@ class Answer(NamedTuple):
 
 
 def draft_answers(board: Board) -> list[Answer]:
-    """Return the draft answers for the periodic report (定期報告), as of the board's day."""
+    """Return draft answers for the periodic report (定期報告) to the Commission, from the security
+    figures in `board`.
+    """
     unrecorded = "このシステムには記録がありません。"
     return [
         Answer("取扱規程の整備と見直し", UNKNOWN, note=unrecorded),

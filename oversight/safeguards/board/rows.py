@@ -35,7 +35,7 @@ class BoardRow:
 
     @cached_property
     def owed(self) -> dict[str, Cell]:
-        """The cells, by duty, on which the department itself still has to act."""
+        """The status cells of the security duties on which the department itself still has to act, keyed by duty."""
         return {duty: cell for duty, cell in self.cells.items() if cell.is_owed}
 
     @cached_property
@@ -54,7 +54,10 @@ class BoardRow:
 
 @dataclass(frozen=True)
 class Board:
-    """The safeguards board of one fiscal year: its rows, furthest behind first, and the totals of each enabled duty."""
+    """One fiscal year's table of each section's status on each data security duty (安全管理措置), such as training.
+
+    `rows` has the sections that are furthest behind first, and `totals` a total for each enabled duty.
+    """
 
     scope: Scope
     rows: list[BoardRow]
@@ -66,12 +69,15 @@ _BOARDS: ResultCache[Board] = ResultCache()
 
 
 def board_of(year: int, today: date) -> Board:
-    """Return the year's safeguards board, cached until a table that it reads changes. Callers must not modify it."""
+    """Return the year's table of each section's status on each data security duty, such as training.
+
+    It is cached until a database table that it reads changes. Callers must not modify it.
+    """
     return _BOARDS.get((year, today, codes_off()), lambda: read_board(year, today))
 
 
 def read_board(year: int, today: date) -> Board:
-    """Build the year's safeguards board from the database, without using the cache."""
+    """Build the year's table of each section's status on each data security duty, without using the cache."""
     scope = Scope(year, today)
     columns = {duty: read(scope) for duty, read in COLUMNS.items() if getattr(scope.plan, duty) and is_on(duty)}
     reminders = SafeguardReminder.objects.filter(plan__fiscal_year=year).order_by()

@@ -17,13 +17,13 @@ from oversight.safeguards.models import SafeguardPlan
 
 
 class Scope:
-    """The fiscal year, plan and sections that a safeguards query covers. Runs three queries.
+    """The fiscal year, plan and sections (課) that a query on security safeguards covers. Runs three queries.
 
     People and things are counted as of `day`, the day of that year nearest to `today`. Lateness is judged as of
     `today`.
 
     only         the ids of the sections to include; None for all
-    lines        a dict from each section to the ids of itself and its predecessors
+    lines        a dict from each section to the ids of itself and the departments that it succeeded
     departments  all of those ids together
     """
 
@@ -62,7 +62,7 @@ class Scope:
         return DONE if is_done else OVERDUE if due_on and due_on < self.today else OPEN
 
     def grouped(self, rows: Iterable[Any]) -> dict[Department, list[Any]]:
-        """Return a dict from each section to the `rows` that belong to it or to its predecessors."""
+        """Return a dict from each section (課) to the `rows` of it and of the former departments that it succeeded."""
         stored = defaultdict(list)
         for row in rows:
             stored[row.department_id].append(row)

@@ -21,9 +21,9 @@ _FAULTS_SHOWN = 3
 
 
 def steps_of(row: BoardRow, scope: Scope, user: User) -> list[Step]:
-    """Return the section's steps: one for each enabled duty, and one for its self-check remedies if it has any.
+    """Return a section's (課) yearly checklist of security duties, with one step for each duty that is enabled.
 
-    `scope` must cover only the section of `row`.
+    If its self-check had unmet items, a last step tracks their fixes. `scope` must cover only the section of `row`.
     """
     query, may_write = f"?year={scope.year}&section={row.department.pk}", not scope.plan.closed_on
     may_write = may_write and rules.may_on(user, "designate_staff", row.department)
@@ -71,9 +71,10 @@ def review_url(period: evidence.Period) -> str:
 
 
 def register_facts(sheet: SelfCheck, registers: Iterable[str], user: User, today: date) -> dict[str, list[StepLink]]:
-    """Return the facts to show beside self-check items, as a dict from an item's `register` to links.
+    """Return what the registers say about a department, to show beside the questions of its yearly self-check.
 
-    A fact is the board's cell or a result of the audit's pre-check. A link's URL may be empty.
+    It is a dict from a question's `register` to links, whose URL may be empty. A link's text is the status of a
+    security duty, or a result of the automatic check that precedes an audit.
     """
     board, asked = board_of(sheet.plan.fiscal_year, today), set(registers)
     rows = [row for row in board.rows if sheet.department_id in board.scope.lines[row.department]]

@@ -8,7 +8,10 @@ from oversight.safeguards.board.scopes import Scope
 
 
 class Table(NamedTuple):
-    """One table of the safeguards evidence PDF. A heading that ends in * makes a narrow column."""
+    """One table in the PDF that documents the departments' security duties (安全管理措置), such as training.
+
+    A heading that ends in * makes a narrow column.
+    """
 
     title: str
     headings: Sequence[str]
@@ -20,7 +23,10 @@ EXTRA_SOURCES: list[Source] = []
 
 
 def register(source: Source) -> None:
-    """Register a function whose tables follow the duties' tables in the evidence PDF. Call it in `AppConfig.ready`."""
+    """Register a function that adds tables to the PDF that documents the departments' security duties.
+
+    They follow the built-in tables for each duty. Call it in `AppConfig.ready`.
+    """
     if source not in EXTRA_SOURCES:
         EXTRA_SOURCES.append(source)
 

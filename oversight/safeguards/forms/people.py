@@ -31,7 +31,10 @@ _PERSON = (Column("number", "職員番号"), Column("name", "氏名", needed=Tru
 
 
 class DesignateForm(TwoColumnForm):
-    """The form for adding people to the roster (名簿への登録), from entered or pasted rows or from a file."""
+    """The form for adding people to the roster of staff designated for security safeguards (名簿への登録).
+
+    They come from entered or pasted rows, or from a file.
+    """
 
     department = forms.ModelChoiceField(label="所管課", queryset=Department.objects.none(), required=False)
     kind = forms.ChoiceField(label="区分", choices=DesignationKind.choices)
@@ -71,9 +74,10 @@ class DesignateForm(TwoColumnForm):
         fields["work"].choices = [("", "一覧にない事務・指定しない"), *((name, name) for name in names)]
 
     def clean(self) -> dict[str, Any]:
-        """Require exactly one source of people (rows or a file), and at most one name for the work (事務).
+        """Require the people to come either from entered rows or from a file, but not both.
 
-        The rows of a previewed file are restored from the hidden field.
+        The work (事務) that they handle may be chosen from the list or typed, but not both. The rows of a previewed
+        file are restored from the hidden field.
         """
         given = super().clean() or {}
         if given.get("table") and not (given.get("file") or given.get("people")):
@@ -117,7 +121,9 @@ class DesignateForm(TwoColumnForm):
         data["table"] = signing.dumps([table.rows, table.notes], salt=_SALT, compress=True)
 
     def arguments(self) -> dict[str, Any]:
-        """Return the keyword arguments for `designate_staff`: the rows and their default values."""
+        """Return the keyword arguments for `designate_staff`: the people to add to the roster, and their default
+        values.
+        """
         given = self.cleaned_data
         typed = [RosterLine(f"{at}行目", cells) for at, cells in enumerate(given["people"], start=1)]
         defaults = {name: given[name] for name in ("department", "kind", "valid_from")}
@@ -126,7 +132,9 @@ class DesignateForm(TwoColumnForm):
 
 
 class DesignationForm(LastDayForm, RowForm, TwoColumnLockForm):
-    """The form for editing or ending a designation (指定)."""
+    """The form for editing or ending a person's designation (指定) to a post or work in the security
+    safeguards roster.
+    """
 
     model, VALUES = Designation, roster.FIELDS
 

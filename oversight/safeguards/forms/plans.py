@@ -26,9 +26,9 @@ class PlanForm(RowForm, TwoColumnLockForm):
             self.fields[name].disabled = True  # the field keeps its value and is not shown
 
     def lines(self) -> list[list[forms.BoundField]]:
-        """Return the bound fields grouped into display rows, each duty with its dates.
+        """Return the bound fields grouped into display rows, each yearly security duty with its dates.
 
-        Disabled features are omitted.
+        Fields of features that are switched off are omitted.
         """
         return [[self[name] for name in line if features.is_on(name)] for line in plans.FIELD_GROUPS]
 

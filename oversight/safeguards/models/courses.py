@@ -62,7 +62,7 @@ class Course(CountedSaves, TrackedModel):
 
     @property
     def asked(self) -> Q:
-        """A Q object that filters Designation to the people who must attend the course."""
+        """A Q object that filters the roster of designated staff (Designation) to those who must attend the course."""
         return ~Q(number="") if self.audience == EVERYBODY else Q(kind=self.audience)
 
 

@@ -28,7 +28,10 @@ _SOURCES = [
 
 
 class SelfCheckItem(TrackedModel):
-    """A self-check question (自己点検の項目), with the register or board cell to show beside it."""
+    """A question in the departments' yearly self-check (自己点検の項目).
+
+    `register` names the register or security duty whose current status is shown beside it.
+    """
 
     text = models.TextField("点検項目", validators=[reason_text])
     register = models.CharField("参考に表示する台帳", max_length=12, choices=_SOURCES, blank=True)
@@ -143,7 +146,7 @@ class SelfCheckAnswer(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
 
     @property
     def shown_state(self) -> ShownState:
-        """The remedy's status label and display style, for its status chip."""
+        """The status label and display style for the department's fix of this unmet self-check item."""
         if self.return_reason:
             return ShownState("returned", "差戻し")
         look = {"reported": "submitted", "done": "decided"}.get(self.status, "waiting")

@@ -37,7 +37,10 @@ def remind_safeguards(
 
 
 def follow_up(now: datetime) -> None:
-    """Send the self-check of each open plan to the sections that lack one, such as new ones. Runs nightly."""
+    """Send each open safeguards plan's self-inspection to the sections that lack one, such as new ones.
+
+    Runs nightly.
+    """
     municipality.current()  # a background job has not yet loaded which features are on
     if not features.is_on(Duty.SELF_CHECK):
         return

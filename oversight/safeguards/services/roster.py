@@ -166,7 +166,10 @@ def _is_repeated(row: Designation, same_number: Sequence[Designation]) -> bool:
 
 @transaction.atomic
 def edit_designation(row: Designation, *, values: Mapping[str, Any], lock: int, actor: Actor) -> Designation:
-    """Update a designation. Setting `valid_to` ends it (解除), and clearing that date undoes the end."""
+    """Update a person's entry on the roster of data security posts and handlers.
+
+    Setting `valid_to` ends the designation (解除), and clearing that date undoes the end.
+    """
     row = _locked(row, actor, "edit_designation")
     row.check_lock(lock)
     row.store_as(actor, action="edit_designation", **values)
@@ -182,9 +185,9 @@ def edit_designation(row: Designation, *, values: Mapping[str, Any], lock: int, 
 
 @transaction.atomic
 def cancel_designation(row: Designation, *, reason: str, with_others: bool = False, actor: Actor) -> int:
-    """Cancel a designation that was entered by mistake, and return the number of rows cancelled.
+    """Cancel a mistaken entry on the roster of data security posts and handlers; return how many were cancelled.
 
-    `with_others` also cancels the designations that were entered together with it.
+    `with_others` also cancels the entries that were made together with it.
     """
     return cancel(_locked(row, actor, "cancel_designation"), with_others, actor, "cancel_designation", reason)
 

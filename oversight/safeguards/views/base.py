@@ -75,7 +75,7 @@ class YearMixin(PageMixin):
 
     @cached_property
     def section_scope(self) -> Scope:
-        """A Scope that covers only this view's `section`."""
+        """A `Scope` (the fiscal year and sections that a query covers) limited to this view's `section`."""
         return self.scope if len(self.scope.lines) == 1 else Scope(self.year, self.today, {self.section.pk})
 
 
@@ -94,7 +94,9 @@ class YearListView(YearMixin, ListView):
 
 
 class EvidenceListView(YearListView):
-    """A list view of the obligations that the board counts for one duty, with the unfinished ones first."""
+    """Base view that lists the items behind one security duty's figure in the yearly overview,
+    unfinished ones first.
+    """
 
     filters = [YEAR, SECTION, SHOW]
 
@@ -134,7 +136,7 @@ class SafeguardFormView(ServiceFormView):
 
 
 class CancelView(SafeguardFormView):
-    """A view that cancels a row, and offers to cancel the rows that were entered together with it."""
+    """Base view that cancels a staff designation or training attendance, and optionally those entered with it."""
 
     template_name = "web/step.html"
     form_class = CancelForm

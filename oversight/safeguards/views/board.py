@@ -67,7 +67,7 @@ def _division(row: BoardRow) -> str:
 
 
 class BoardView(YearListView):
-    """The safeguards board, which lists each section's status for each duty.
+    """The page that lists each section's status on each data security duty (安全管理措置), such as training.
 
     With `?duty=`, the `?show=` filter applies to that duty's cell instead of the whole row.
     """

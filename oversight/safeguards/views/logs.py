@@ -59,8 +59,9 @@ class PeriodListView(EvidenceListView):
         return format_html(link, review_url(period), period.system, period.label)
 
     def page_context(self, page: ListPage) -> dict[str, Any]:
-        """Add the section's systems if only one section is shown, so that a review can be recorded outside the
-        schedule.
+        """Add the IT systems of the section (課) to the context if only one section is shown.
+
+        This lets the user record an unscheduled review of a system's logs.
         """
         systems = evidence.systems(self.scope) if len(self.scope.lines) == 1 else []
         return {"systems": systems}

@@ -69,7 +69,7 @@ def _owned(rule: Rule, departments: Collection[int] | None, day: date) -> QueryS
 
 
 def _rules_worth_running(departments: Collection[int] | None, day: date, trail: dict[int, Any]) -> list[Rule]:
-    """Return the rules that have candidate rows and so are worth running. Most find nothing on most days."""
+    """Return the register consistency rules that have any rows to examine. Most find nothing on most days."""
     rules = [rule for rule in all_rules().values() if _is_on(rule)]
     if departments is not None:
         applying = set()
@@ -91,7 +91,7 @@ def _applying_rules(model: Any, departments: Collection[int], day: date) -> list
 
 @lru_cache(maxsize=256)  # building these querysets takes longer than running them
 def _rows(rule: Rule, day: date) -> QuerySet:
-    """Return the rule's candidate rows as a cached queryset.
+    """Return the rows that a register consistency rule examines on `day`, as a cached queryset.
 
     Callers must filter a copy and never evaluate it directly.
     """

@@ -55,7 +55,9 @@ class Shape:
     of_every_version = False
 
     def may_apply(self, row: Version) -> bool:
-        """Return False if the row's own `columns` and links already rule out a violation."""
+        """Return False if the register row cannot violate this constraint, judging by its `columns` and
+        foreign keys.
+        """
         return any(row.serializable_value(source.here) for source in self.sources)
 
     def suspects(self, day: date) -> Q:
@@ -71,7 +73,11 @@ class Shape:
 
 
 class Within(Shape):
-    """The constraint that a row does not begin before its related entry and, with `to_the_end`, does not outlast it."""
+    """The constraint that a register row does not take effect before the entry that it depends on.
+
+    For example, an outsourcing must not begin before its activity (業務). With `to_the_end`, it must not outlast that
+    entry either.
+    """
 
     label, is_deadline, of_every_version = "期間の不一致", True, True
 
@@ -102,9 +108,10 @@ class Within(Shape):
 
 
 class Among(Shape):
-    """The constraint that a row's `fields` list no item that was removed from the related entry's field `of`.
+    """The constraint that a register row lists no item, such as "address", that a related entry has since dropped.
 
-    Items that the related entry never had are allowed.
+    For example, a personal data file must not keep a data item that was removed from its activity (業務). The row's
+    `fields` are compared with the related entry's field `of`. Items that the related entry never had are allowed.
     """
 
     label = "項目の不一致"
@@ -137,7 +144,7 @@ class Among(Shape):
                         break
 
     def _items_ever_listed(self, versions: Sequence[Version]) -> dict[int, set[str]]:
-        """Return a dict from version pk to every item that the version has listed since it was registered.
+        """Return a dict from version pk to every item that its field `of` has listed since it was registered.
 
         Items that a correction (誤記の訂正) removed are read from the audit trail.
         """
@@ -157,8 +164,9 @@ class Among(Shape):
 
 
 class Changes(NamedTuple):
-    """The versions of a register whose changes may add an item, and for how long (`recent`) an added
-    item is checked.
+    """The register versions to search for newly added data items, and how long (`recent`) an item counts as new.
+
+    `identity` names the field that all versions of one entry share.
     """
 
     versions: QuerySet
@@ -200,7 +208,7 @@ class AmongAlsoAdded(Among):
                     yield Breach(row, words, sorted(missing), since, lacking=source)
 
     def _added(self, rows: Sequence[Version], reading: RegisterSnapshot) -> dict[Version, dict[str, date]]:
-        """Return a dict from row to the items that recent changes added, each with its first day.
+        """Return a dict from register row to {data item: first day} for the items that recent changes added to it.
 
         For a pending change, only the items that it adds itself count.
         """
@@ -225,9 +233,9 @@ class AmongAlsoAdded(Among):
 
 @dataclass(frozen=True)
 class Answer:
-    """A test that `field` has `value`, on the row itself or, with `source`, on a related entry.
+    """A test that `field` has `value`, on a register row itself or, with `source`, on an entry related to it.
 
-    `words` follows the field's label in the message.
+    `words` follows the field's label in the message that reports a violation.
     """
 
     field: str
@@ -238,16 +246,19 @@ class Answer:
 
     @property
     def condition(self) -> Q:
-        """A Q that preselects the rows that may give this answer. It may match more rows than `said_by` does."""
+        """A Q that preselects the register rows whose field may pass this test.
+
+        It may match more than `said_by` does.
+        """
         return Q((self.field, self.value))
 
     def said_by(self, version: Version) -> str:
-        """Return a phrase stating that the version gives this answer, or "" if it does not."""
+        """Return a phrase for a message saying that the version's `field` has `value`, or "" if it does not."""
         return f"{_label(version, self.field)}{self.words}" if getattr(version, self.field) == self.value else ""
 
 
 class PrefixAnswer(Answer):
-    """An answer that matches when the field's text starts with `value`."""
+    """A test that the text in a register entry's `field` starts with `value`."""
 
     @property
     def condition(self) -> Q:
@@ -260,7 +271,7 @@ class PrefixAnswer(Answer):
 
 @dataclass(frozen=True)
 class SensitiveItems(Answer):
-    """An answer that matches when the recorded items contain a word suggesting sensitive information
+    """A test that a register entry's list of data items has a word suggesting sensitive information
     (要配慮個人情報).
     """
 
@@ -277,10 +288,10 @@ class SensitiveItems(Answer):
 
 
 class Implies(Shape):
-    """The constraint that the row's boolean `field` is set whenever any of the answers in `signs` is given.
+    """The constraint that a register row's boolean `field` is true whenever any field test in `signs` passes.
 
-    It does not apply if both versions began before `since`, and never in reverse. `yes` is the label of the required
-    value.
+    For example, listing sensitive data items requires `has_sensitive`. It does not apply if both the row and the tested
+    version began before `since`, and never in reverse. `yes` is the label of the required value.
     """
 
     label = "回答の不一致"
@@ -324,8 +335,10 @@ class Implies(Shape):
     def _entries_to_test(
         self, sign: Answer, rows: Sequence[Version], reading: RegisterSnapshot
     ) -> Iterator[tuple[Version, list[Version], str, str]]:
-        """Yield (row, versions, key, name) for each entry that may give the answer `sign`: a related one, or the row
-        itself.
+        """Yield (row, versions, key, name) for each register entry on which to test the field condition `sign`.
+
+        These are each row's related entries if `sign` has a `source`. Otherwise it is the row itself, with "" as key
+        and name.
         """
         if (source := sign.source) is None:
             yield from ((row, [row], "", "") for row in rows)
@@ -337,7 +350,10 @@ class Implies(Shape):
 
 
 class Open(Shape):
-    """The constraint that a row has none of the placeholder `answers`, such as "undecided", by its first day."""
+    """The constraint that no placeholder, such as "undecided", is left in a register row when it takes effect.
+
+    Each of `answers` tests one field for a placeholder.
+    """
 
     label, is_deadline = "未定・未確認", True
 

@@ -64,7 +64,7 @@ class Relation(Rule):
         return day, None
 
     def settle(self, misfit: Inconsistency, breach: Breach) -> None:
-        """Fill in the inconsistency's remedies and other register-specific details. Does nothing by default."""
+        """Add the suggested fixes, and other details specific to the register, to `misfit`. Does nothing by default."""
 
     def may_apply(self, row: Version, day: date) -> bool:
         return is_in_force_on_or_after(row, day) and self.shape.may_apply(row)
@@ -128,7 +128,7 @@ class Relation(Rule):
 
 
 class FiledRelation(Relation):
-    """A constraint rule for activities or files, whose remedies are that register's change and correction steps."""
+    """A consistency rule for activities or files, which offers changing or correcting them as the fix."""
 
     audited_in = "activities"
 
@@ -166,13 +166,16 @@ class FiledRelation(Relation):
 
 
 def move_date_remedies(row: Version) -> list[Remedy]:
-    """Return a list with the "move the date" (日付の変更) remedy if the version has not begun yet, else `[]`."""
+    """Return a list with a link that fixes an inconsistency by moving the version's start; `[]` if it has begun."""
     is_coming = row.valid_from > timezone.localdate()
     return [Remedy("日付を変更", SUBMIT, row, plan_url(Plan(row, row.valid_from)))] if is_coming else []
 
 
 class PredictedInconsistency(NamedTuple):
-    """An inconsistency that accepting a filing would cause: the entry's kind and name, and the message."""
+    """An inconsistency that accepting a submission would cause, for a warning.
+
+    `title` is the kind and name of the affected activity, file or record, and `words` is the message.
+    """
 
     title: str
     words: str

@@ -102,7 +102,10 @@ class Inconsistency:
 
     @property
     def key(self) -> tuple[str, int, str]:
-        """The (rule code, case pk, digest of `fact`) under which a dismissal of this inconsistency is stored."""
+        """The key under which a user's "no action needed" (対応不要) for this inconsistency is stored.
+
+        It is (rule code, pk of the row or of the entry that it is a version of, hash of `fact`).
+        """
         digest = sha256("\n".join(map(str, self.fact)).encode()).hexdigest()
         return self.rule.code, self.row.serializable_value(self.rule.case_field), digest
 
@@ -132,8 +135,9 @@ class Rule:
     related: Sequence[str] = ()  # for `select_related`
 
     def may_apply(self, row: Any, day: date) -> bool:
-        """Return False if the row's own `columns` rule out an inconsistency, which saves its page and department a
-        query.
+        """Return False if the row's own fields show that it cannot violate this rule, so that no query is needed.
+
+        The fields that it may read are listed in `columns`.
         """
         return True
 
@@ -153,18 +157,19 @@ class Rule:
         raise NotImplementedError
 
     def sift(self, rows: QuerySet, day: date) -> Mapping[int, Sequence[Any]]:
-        """Return a dict from the pk of each row that the home page must load in full to its findings so far.
+        """Preselect the `rows` that may be inconsistent, so that the home page need load only those in full.
 
-        Only a few columns are read, so that few writes invalidate the cached result.
+        Return a dict from pk to whatever was already found for that row; by default all rows, with nothing found. Only
+        a few columns are read, so that few writes invalidate the cached result.
         """
         return dict.fromkeys(rows.order_by().values_list("pk", flat=True), ())
 
     def sifted_misfits(
         self, rows: Sequence[Any], day: date, sifted: Mapping[int, Sequence[Any]]
     ) -> Iterable[Inconsistency]:
-        """Return the inconsistencies in the rows that `sift` selected.
+        """Return the inconsistencies in `rows`, which are the candidates that `sift` preselected for the home page.
 
-        An override may reuse the findings in `sifted`.
+        `sifted` is the result of `sift`, which an override may reuse.
         """
         return self.misfits(rows, day)
 
@@ -193,7 +198,9 @@ class Rule:
         return [getattr(row, "owner", None) or row.department]
 
     def audit_registers(self, row: Any) -> Iterator[str]:
-        """Yield the codes of the registers whose audit items show this row: by default `audited_in`."""
+        """Yield the codes of the registers under which an audit lists this row's inconsistency: by default
+        `audited_in`.
+        """
         yield self.audited_in
 
 

@@ -21,9 +21,10 @@ NO_MISFIT = "この事項は、解消されています。元のページを開�
 
 @transaction.atomic
 def dismiss_misfit(row: Any, *, rule: str, fact: str, reason: str, actor: Actor) -> Dismissal:
-    """Dismiss, with a reason, the inconsistency that the rule with the code `rule` finds in the row.
+    """Mark an inconsistency in a register's `row` as needing no action (対応不要), with a reason.
 
-    `fact` is the digest of the facts that the user saw, and must still be current. Raises DomainError, ReasonRequired.
+    `rule` is the code of the check that found it. `fact` is a hash of the facts that the user saw, and must still be
+    current. Raises DomainError, ReasonRequired.
     """
     misfit = _locked(row, rule, actor, "dismiss_misfit")
     code, case, present = misfit.key

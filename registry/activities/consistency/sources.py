@@ -17,12 +17,14 @@ NOTICE = timedelta(days=30)  # an accepted end counts this long in advance, sinc
 
 @dataclass(frozen=True)
 class RelatedVersions:
-    """A link from a row to the versions of `model` whose lookup `there` equals the row's field `here`.
+    """Describes how a consistency check finds a row's related register entries, such as a record's activity.
+
+    They are the versions of `model` whose lookup `there` equals the row's field `here`.
 
     identity   the versions' foreign key to their entry
     title      the columns that name an entry; the first that is filled in is shown
-    condition  a further filter that the link must satisfy
-    ends       selects the versions that are accepted ends
+    condition  a further filter that the versions must satisfy
+    ends       selects the versions that are accepted terminations
     """
 
     noun: str
@@ -87,14 +89,15 @@ class RegisterSnapshot:
         return [[versions for versions in found[key].values() if versions] for key in keys]
 
     def is_over(self, version: Version) -> bool:
-        """Return whether a version from `entries` has ended, or has an accepted or pending end that already counts.
+        """Return whether a version that `entries` returned has ended, or is being terminated and so counts as ended.
 
-        A period that merely runs out may still be renewed, so it does not count in advance.
+        The termination may be accepted or pending. A period that merely runs out may still be renewed, so it does not
+        count in advance.
         """
         return version.valid_to is not None and (version.valid_to <= self.day or version.is_ending)
 
     def _ending(self, source: RelatedVersions, versions: Sequence[Version]) -> set[int]:
-        """Return the pks of the versions that have an accepted end within `NOTICE`.
+        """Return the pks of the versions with an accepted termination that takes effect within `NOTICE` (30 days).
 
         Usually no version ends that soon. The query is then skipped, so that proposal steps do not invalidate the
         cached result.

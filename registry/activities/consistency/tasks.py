@@ -88,7 +88,10 @@ class WatchedInconsistencyTasks(InconsistencyTasks):
 
 
 def _sort_key(line: InconsistencyTask) -> tuple[bool, bool, date]:
-    """Return a sort key that puts the undated summary and legal duties first, so they are not cut off, then by day."""
+    """Return a sort key for tasks about inconsistencies: the undated summary task, then legal duties, then by day.
+
+    That order keeps the first two from being cut off the list.
+    """
     task = line.task
     return bool(task.day), task.priority is not Priority.PROMPT, task.day or date.max
 

@@ -29,7 +29,10 @@ _STATES: dict[str, Callable[[Inconsistency], bool]] = {
 
 
 class CauseFilter(ParameterFilter):
-    """The list filter by common cause, which a home page task for several inconsistencies links to."""
+    """The filter that limits the list of register inconsistencies to those with one common cause.
+
+    A home page task that covers several inconsistencies links to it.
+    """
 
     def describe(self, value: str) -> str:
         return "原因が同じもの"
@@ -79,7 +82,7 @@ class DismissForm(ReasonForm):
 
 
 class InconsistencyFormView(ServiceFormView):
-    """The base view for a form about the inconsistency that the URL's rule finds in a row."""
+    """The base view for a form about one inconsistency in a register row. The URL names the row and the check."""
 
     template_name = "registry/misfit.html"
 

@@ -111,7 +111,8 @@ class CustomFieldForm(forms.ModelForm):
         ]
 
     def _require_confirmation(self) -> None:
-        """Add an error that says how many values will be published, unless the user has already confirmed that count.
+        """Add an error that says how many of a custom field's values will become public, unless that count was
+        confirmed.
 
         The values were entered for staff only, so publishing them takes a second submission.
         """

@@ -60,10 +60,10 @@ class CustomColumn(Column):
                 )
 
     def _keeps_standing(self, draft: Draft) -> bool:
-        """Return whether the stored value must be kept instead of the imported cell's.
+        """Return whether an import must keep a custom field's stored value and ignore the cell.
 
-        It is also kept if the cell equals the exported value, because a choice may be named 「－」, which is read as
-        empty.
+        Besides the base class's cases, it is kept if the cell equals the exported value, because a choice may be named
+        「－」, which is read as empty.
         """
         stored = self.export(draft.state)
         if stored and draft.record and plain(stored) == plain(draft.record.typed.get(self.label)):

@@ -43,7 +43,7 @@ def rows(custom_boxes: Sequence[CustomBox], blank: str = "") -> list[PrintedRow]
 
 
 def sheet_values(version: FiledVersion) -> dict[str, list[CustomBox]]:
-    """Return the version's custom fields as extra values for the staff's sheet; `{}` if there are none."""
+    """Return the custom field values to print on the staff's form of an activity or file; `{}` if there are none."""
     fields = version.printed_fields
     if fields is None:
         fields = _printed_fields([version])[version.pk]

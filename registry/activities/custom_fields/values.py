@@ -65,9 +65,10 @@ def _cleaned(field: CustomField, value: object) -> Value:
 
 
 def required_fields(version: FiledVersion) -> list[CustomField]:
-    """Return the custom fields that the version must fill in.
+    """Return the custom fields that must be filled in on this version of an activity or personal data file.
 
-    Only a new entry's filing has any, so that a required field never blocks a change to an older entry.
+    Only a first version that is not yet registered has any, so that a required field never blocks a change to an older
+    entry.
     """
     if version.replaces_id or version.valid_from:
         return []

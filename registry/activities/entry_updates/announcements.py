@@ -15,10 +15,10 @@ from registry.activities.entry_updates.sources import SOURCES
 
 
 def announce_outdated_entries(request: HttpRequest, written: Sequence[Model]) -> None:
-    """Queue a message saying how many register entries the rows in `written` have made outdated.
+    """Queue a message saying how many register entries still show text that saving `written` has outdated.
 
     If the user may not update those entries, the privacy office is notified too. No query runs unless one of the rows
-    is the source of a copied fact.
+    holds text that entries copy, such as a department's name.
     """
     saved = [row for row in written if any(type(row) in source.saved_in for source in SOURCES)]
     if not (saved and isinstance(request.user, User)):

@@ -66,9 +66,10 @@ class Units:
                 yield from ((one, since) for one, _ in self.line(before, since - timedelta(days=1)))
 
     def cause(self, text: str, pk: int, day: date, spellings: Callable[[int], Iterable[str]]) -> Cause | None:
-        """Return the organizational change that outdated `text`, or None if no spelling matches it.
+        """Return the reorganization or renaming that outdated `text`, a department's name or its head's title.
 
-        `spellings` returns a unit's names or titles. They are tried for unit `pk`, then for each of its predecessors.
+        `spellings` returns the names or titles that a department has had. They are tried for department `pk`, then for
+        each of its predecessors. Return None if none matches.
         """
         key = name_key(text)
         found = (since for one, since in self.line(pk, day) if key and key in map(name_key, spellings(one)))
@@ -119,9 +120,9 @@ def matches_current_name(text: str, unit: Department, name: str, ward: str = "")
 
 @register
 class HeadTitles(CopiedFactSource):
-    """Finds activities whose responsible (責任者) is still a former title of the department's head.
+    """Finds activities that still give a former title of the department's head as the person responsible (責任者).
 
-    Moving an activity (`registry.activities.moving`) updates the title already; this source finds the other cases.
+    Moving an activity (`registry.activities.moving`) updates the title already; this class finds the other cases.
     """
 
     register, fields, reads, saved_in = ACTIVITIES, ["responsible"], ["department_id"], [Department]

@@ -18,14 +18,17 @@ from registry.activities.models import EntryUpdate
 
 @transaction.atomic
 def start_undo(update: EntryUpdate, *, reason: str, actor: User) -> Job:
-    """Record the undo at once, which stops a running update, and queue a job that restores the entries."""
+    """Start undoing a bulk update of register entries (変更の一括反映), and return the job that restores them.
+
+    The undo is recorded at once, which stops the update if it is running.
+    """
     if not update.is_being_undone:
         services.record_undo(update, reason=reason, actor=actor)
     return services.start_job(f"{update}の取消し", undone=update.pk, reason=reason, actor=actor)
 
 
 def queue_due(today: date, requester: User) -> None:
-    """Queue a job for each due entry update that has none.
+    """Queue a background job for each bulk update of register entries (変更の一括反映) that is due and has none.
 
     The job belongs to the user who entered the update, or else to `requester`.
     """
@@ -41,14 +44,17 @@ def queue_due(today: date, requester: User) -> None:
 
 
 def finish_without_job(now: datetime) -> None:
-    """Carry out the due or half-finished entry updates that have no queued or running job."""
+    """Carry out the due or half-finished bulk updates of register entries that have no queued or running job."""
     unfinished = EntryUpdate.objects.unfinished(timezone.localdate(now))
     left = [update for update in unfinished if not _jobs_of(update).filter(state__in=UNFINISHED).exists()]
     error_isolation.each(left, _finish)
 
 
 def _finish(update: EntryUpdate) -> None:
-    """Carry out the rest of the update, and notify the owner of its last job, who was told that the job had failed."""
+    """Finish an interrupted bulk update of register entries, and notify the owner of its last background job.
+
+    That user was told that the job had failed.
+    """
     progress = Progress()
     services.carry_out(update, SYSTEM, progress)
     if job := _jobs_of(update).order_by("pk").last():

@@ -12,15 +12,18 @@ Logged = Mapping[str, Any]  # one entry's record in `EntryUpdate.undo_log`
 
 
 def source_of(entry: Logged) -> type[CopiedFactSource]:
-    """Return a source class for the logged entry's register.
+    """Return a class that can write to the register of `entry`, an item in a bulk update's log.
 
-    Any will do, because all sources of one register write and publish in the same way.
+    Any will do, because all such classes of one register write and publish in the same way.
     """
     return next(source for source in SOURCES if source.register.identity == entry["register"])
 
 
 def state_digests(logged: Sequence[Logged]) -> list[str]:
-    """Return for each entry a digest of all that an undo relies on, with one query for each register."""
+    """Return a digest of the current versions of each register entry in a bulk update's log.
+
+    An undo uses it to tell whether the entry has changed since. Takes one query for each register.
+    """
     versions: dict[tuple[str, int], list[object]] = defaultdict(list)
     for source in {source_of(entry) for entry in logged}:
         register = source.register

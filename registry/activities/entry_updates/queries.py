@@ -20,9 +20,10 @@ _ENTRIES: ResultCache[Found] = ResultCache()
 
 
 def outdated(today: date, sources: Iterable[type[CopiedFactSource]] = SOURCES, trail: Trail | None = None) -> Found:
-    """Return all outdated entries by cause, including those that the office has already scheduled or dismissed.
+    """Return all register entries with outdated text, grouped by cause, such as a department's renaming.
 
-    The result is cached and shared by all users.
+    Those that the privacy office has already scheduled for an update or dismissed are included. The result is cached
+    and shared by all users.
     """
     found: Found = {}
     trail = {} if trail is None else trail
@@ -38,14 +39,19 @@ def _read(source: type[CopiedFactSource], today: date, trail: Trail) -> Found:
 
 
 def waiting(today: date, trail: Trail | None = None) -> Found:
-    """Return the outdated entries, by cause, that the office has neither scheduled for an update nor dismissed."""
+    """Return the register entries with outdated text that still await the privacy office's decision.
+
+    Entries that it has scheduled for an update or dismissed are left out. The rest are grouped by the change that
+    outdated them, such as a department's renaming.
+    """
     return _exclude_decided(outdated(today, trail=trail), scheduled=True)
 
 
 def ids_covered_by_updates(today: date, sources: Iterable[type[CopiedFactSource]]) -> set[int]:
-    """Return the IDs of the entries that `sources` find outdated by today and that the office has not dismissed.
+    """Return the IDs of the register entries that `sources` find outdated by today, except dismissed ones.
 
-    They are covered by the entry update's task or by a scheduled update, so they need no task of their own.
+    The privacy office's task to update entries in bulk, or a scheduled bulk update, covers them, so they need no task
+    of their own.
     """
     found = _exclude_decided(outdated(today, sources), scheduled=False)
     current = [entries for cause, entries in found.items() if (cause.since or today) <= today]

@@ -39,10 +39,11 @@ _TITLE_LENGTH = 200
 def update_entries(
     *, cause: str, chosen: Collection[str], on: date, reason: str, actor: Actor, kept: Collection[str] = ()
 ) -> EntryUpdate:
-    """Record an entry update (変更の一括反映) that gives the `chosen` entries their new values from `on`.
+    """Record a bulk update (変更の一括反映) that replaces outdated text in the `chosen` register entries from `on`.
 
-    It is applied at once if `on` has come, to the published text too. The `kept` entries are dismissed for good and
-    stay unchanged. `cause` and the entries are given by their keys.
+    It is applied at once if `on` has come, to the published text too. The `kept` entries stay unchanged and are not
+    offered again. `cause` is the change that outdated them, such as a department's renaming; it and the entries are
+    given by their keys.
 
     Raises NotPermitted, ReasonRequired, StalePage, ValidationError, or DomainError if an entry cannot be written.
     """
@@ -59,9 +60,9 @@ def update_entries(
 def record_update(
     *, cause: str, chosen: Collection[str], on: date, reason: str, actor: Actor, kept: Collection[str] = ()
 ) -> EntryUpdate:
-    """Store the office's choice as an `EntryUpdate`, in the caller's transaction, without writing any entry.
+    """Save which outdated register entries to update (`chosen`) and to leave (`kept`), without writing any.
 
-    Raises NotPermitted, ReasonRequired, StalePage or ValidationError.
+    Runs in the caller's transaction. Raises NotPermitted, ReasonRequired, StalePage or ValidationError.
     """
     rules.require_action(actor, UPDATE)
     keys = {*chosen, *kept}
@@ -74,10 +75,10 @@ def record_update(
 
 
 def check(cause: str, keys: Collection[str], on: date) -> tuple[Cause, list[OutdatedEntry]]:
-    """Validate the selection for an entry update, and return the cause and the entries with these keys.
+    """Validate the register entries selected for a bulk update; return the change that outdated them, and them.
 
-    Raises StalePage if the cause or an entry is no longer pending, and ValidationError if nothing is selected or `on`
-    is before the change.
+    `cause` is that change's key. Raises StalePage if the change or an entry is no longer pending, and ValidationError
+    if nothing is selected or `on` is before the change.
     """
     found, entries = queries.find_cause(queries.waiting(timezone.localdate()), cause)
     if found is None or not {one.key for one in entries}.issuperset(keys):
@@ -90,7 +91,7 @@ def check(cause: str, keys: Collection[str], on: date) -> tuple[Cause, list[Outd
 
 
 def carry_out(update: EntryUpdate, actor: Actor, standing: Progress) -> None:
-    """Write the remaining entries of a due update, or restore them if the update is undone.
+    """Write the register entries that a due bulk update has not written yet, or restore them if it is undone.
 
     Progress and failures are reported to `standing`.
     """
@@ -103,7 +104,7 @@ def carry_out(update: EntryUpdate, actor: Actor, standing: Progress) -> None:
 
 @transaction.atomic
 def undo_entry_update(update: EntryUpdate, *, reason: str, actor: Actor) -> EntryUpdate:
-    """Undo an entry update (一括反映の取消し): withdraw the versions that it created, and restore the old values.
+    """Undo a bulk update of register entries (一括反映の取消し): withdraw its versions and restore the old values.
 
     What it published gets a further amendment (修正) dated today. An entry that has changed since stays as it is.
     Raises NotPermitted, ReasonRequired or UndoBlocked.
@@ -118,7 +119,7 @@ def undo_entry_update(update: EntryUpdate, *, reason: str, actor: Actor) -> Entr
 
 @transaction.atomic
 def record_undo(update: EntryUpdate, *, reason: str, actor: Actor) -> EntryUpdate:
-    """Mark the update as undone, even a half-finished one, without restoring any entry yet.
+    """Mark a bulk update of register entries as undone, even a half-finished one, without restoring any yet.
 
     Raises NotPermitted, ReasonRequired or UndoBlocked.
     """
@@ -131,10 +132,10 @@ def record_undo(update: EntryUpdate, *, reason: str, actor: Actor) -> EntryUpdat
 
 
 def partition_for_undo(update: EntryUpdate) -> tuple[list[Logged], list[Logged]]:
-    """Return the logged entries that an undo would restore, and those that it would skip because they have changed
-    since.
+    """Return the register entries that undoing a bulk update would restore, and those that it would skip.
 
-    Raises UndoBlocked if the update is already undone, or if an undo would do nothing.
+    An entry is skipped if it has changed since the update. Raises UndoBlocked if the update is already undone, or if an
+    undo would do nothing.
     """
     if update.is_undone:
         raise UndoBlocked("この一括反映は、既に取り消されています。")
@@ -150,9 +151,9 @@ def partition_for_undo(update: EntryUpdate) -> tuple[list[Logged], list[Logged]]
 
 
 def notify_office(cause: Cause, entries: Sequence[OutdatedEntry]) -> None:
-    """Notify each member of the office, once, that a change saved by somebody else has outdated these entries.
+    """Notify each privacy office member, once, that somebody else's change has outdated these register entries.
 
-    The task sends no notice of its own, so that an upgrade sends none either.
+    The office's task for them sends no notification, so that upgrading the application sends none either.
     """
     text = f"{cause.title}を、{queries.count_summary(entries)}に反映してください。"
     for user in holders([Role.OFFICE], timezone.localdate()):
@@ -162,7 +163,7 @@ def notify_office(cause: Cause, entries: Sequence[OutdatedEntry]) -> None:
 
 @transaction.atomic
 def start_job(title: str, *, actor: User, **arguments: object) -> Job:
-    """Queue a job for an entry update or an undo, with `arguments` stored as JSON.
+    """Queue a job that runs or undoes a bulk update of register entries, with `arguments` stored as JSON.
 
     If the actor already has an unfinished job with these arguments, as after a double click, return that job.
     """
@@ -174,7 +175,7 @@ def start_job(title: str, *, actor: User, **arguments: object) -> Job:
 def work(
     job: Job, standing: Progress, reason: str, undone: int | None = None, update: int | None = None, **arguments: Any
 ) -> None:
-    """Run the background job of an entry update or of its undo.
+    """Run the background job that updates outdated register entries in bulk, or undoes such an update.
 
     `undone` is the ID of an update to undo, and `update` that of a recorded update to carry out. With neither,
     `arguments` are those of `update_entries`.

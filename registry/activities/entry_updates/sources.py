@@ -23,7 +23,7 @@ SOURCES: list[type[CopiedFactSource]] = []
 
 @dataclass(frozen=True)
 class Cause:
-    """A change to a source fact, such as a reorganization, that makes entries outdated.
+    """A change, such as a reorganization, that outdates text copied into activities, files or records.
 
     `since` is the first day of the new value, or None if the change has no date.
     """
@@ -36,7 +36,7 @@ class Cause:
 
     @property
     def key(self) -> str:
-        """The string that identifies this cause in URLs and in `EntryUpdate.cause`."""
+        """The string that identifies this change, such as a reorganization, in URLs and in `EntryUpdate.cause`."""
         return "-".join(str(part) for part in (self.code, self.subject, self.since) if part)
 
     @property
@@ -54,7 +54,10 @@ class ValueChange(NamedTuple):
 
 
 class Outdated(NamedTuple):
-    """The change that one cause requires in one version. `values` maps column names to the new values."""
+    """An update that one version of an activity, file or record needs after a change such as a reorganization.
+
+    `values` maps column names to the new values.
+    """
 
     cause: Cause
     values: Mapping[str, object]
@@ -63,7 +66,10 @@ class Outdated(NamedTuple):
 
 @dataclass
 class OutdatedEntry:
-    """An activity, file or record that one cause has outdated, with the new values for each of its versions."""
+    """An activity, file or record whose text is outdated by one change, such as a reorganization.
+
+    `versions` has the new values for each of its versions.
+    """
 
     source: type[CopiedFactSource]
     identity: int
@@ -75,7 +81,7 @@ class OutdatedEntry:
 
     @property
     def key(self) -> str:
-        """The string that identifies the outdated entry in a selection.
+        """The string that identifies this outdated activity, file or record when the user selects it for updating.
 
         It includes a hash of the new values, so that a selection lapses when they change.
         """
@@ -84,7 +90,7 @@ class OutdatedEntry:
 
     @property
     def old(self) -> list[str]:
-        """The entry's outdated texts, without duplicates."""
+        """The outdated texts of this activity, file or record, without duplicates."""
         return list(dict.fromkeys(line.old for line in self.lines))
 
     @property
@@ -95,7 +101,7 @@ class OutdatedEntry:
 
 @dataclass
 class UpdateLog(UndoLog):
-    """The undo log of an update's writes to one entry, with who ordered the update and when.
+    """The undo log for refreshing one activity's, file's or record's outdated text, with who ordered it and when.
 
     The system may make the writes long after the office has ordered them.
     """
@@ -123,7 +129,10 @@ class CopiedFactSource:
 
     @classmethod
     def page(cls) -> str:
-        """Return the URL name of an entry's page. The register is switched off whenever that route is."""
+        """Return the URL name of the page of one activity, file or record in this source's register.
+
+        The register is switched off whenever that route is.
+        """
         return cast(Register, cls.register).page
 
     @classmethod
@@ -144,7 +153,10 @@ class CopiedFactSource:
 
     @staticmethod
     def publishing(identity: int, write: WriteContext) -> AbstractContextManager[None]:
-        """Return a context manager for one entry's writes. Override it to update the published copy."""
+        """Return a context manager to wrap the update of the activity, file or record with the id `identity`.
+
+        It does nothing by default. Override it to update the published copy too.
+        """
         return nullcontext()
 
     def rows(self, today: date) -> QuerySet:
@@ -162,9 +174,10 @@ class CopiedFactSource:
         return Outdated(cause, {name: new}, ValueChange(label, getattr(held, name), new))
 
     def entries(self, today: date, identity: int | None = None) -> dict[Cause, list[OutdatedEntry]]:
-        """Return the entries that are outdated today or will be, by cause. `identity` limits the search to one entry.
+        """Return the activities, files or records whose copy of the fact is or will be outdated, grouped by cause.
 
-        Most versions share the same values, so one narrow query is usually enough to find that none is outdated.
+        `identity` limits the search to the one with that id. Most versions share the same values, so one narrow query
+        is usually enough to find that none is outdated.
         """
         if not self.has_changed:
             return {}
@@ -186,7 +199,10 @@ class CopiedFactSource:
     def ended_version_values(
         self, entry: OutdatedEntry, cause: str, since: date, today: date
     ) -> dict[int, dict[str, object]]:
-        """Return the new values of the versions that a change has ended after `since`, which `entries` leaves out."""
+        """Return {version pk: new values} for the entry's past versions that were still in force on or after `since`.
+
+        A backdated update needs them, because `entries` finds only current and future versions.
+        """
         found: dict[int, dict[str, object]] = {}
         if since >= today:
             return found
@@ -201,7 +217,10 @@ class CopiedFactSource:
         return found
 
     def _found(self, held: Row, days: Iterable[date]) -> Iterator[Outdated]:
-        """Yield the changes that the version `held` needs, each cause as of the first of `days` on which it applies."""
+        """Yield the updates needed by a version with the column values `held`, checked on each of `days`.
+
+        Each cause, such as a reorganization, is reported only for the first of `days` on which it applies.
+        """
         seen: set[Cause] = set()
         for day in days:
             found = [one for one in self.outdated(held, day) if one.cause not in seen]
@@ -226,5 +245,5 @@ def register[Declared: "type[CopiedFactSource]"](source: Declared) -> Declared:
 
 
 def copied_fields(model: type[Model]) -> list[str]:
-    """Return the names of the model's fields that any registered source keeps up to date."""
+    """Return the model's fields that hold a copy of a fact kept elsewhere, such as a department's name."""
     return sorted({name for source in SOURCES if source.register.model is model for name in source.fields})

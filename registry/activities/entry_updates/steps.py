@@ -29,9 +29,9 @@ CHANGED_SINCE = "反映の後に変更されているため、元に戻してい
 
 
 def write_entries(update: EntryUpdate, write: WriteContext, progress: Progress) -> None:
-    """Write the update's chosen entries that are still outdated, and notify their departments.
+    """Refresh the outdated text of the activities, files or records chosen for a bulk update.
 
-    An entry that cannot be written is skipped and reported to `progress`.
+    Their departments are notified. One that cannot be written is skipped and reported to `progress`.
     """
     if update.completed_on is None:
         _write_remaining(update, write, progress)
@@ -64,9 +64,9 @@ def _write_remaining(update: EntryUpdate, write: WriteContext, progress: Progres
 
 
 def _write_entry(update: EntryUpdate, source: CopiedFactSource, planned: OutdatedEntry, write: WriteContext) -> None:
-    """Write the new values to one entry, and store its undo log as a step of the update.
+    """Write a bulk update's new values to one activity, file or record, and store the log for undoing that.
 
-    The entry is read again under its lock, because somebody may have saved it since it was planned.
+    It is read again under its lock, because somebody may have saved it since the update was planned.
     """
     register = source.register.identity
     logs.lock([(planned.source, planned.identity)])
@@ -107,7 +107,7 @@ def _record_end(update: EntryUpdate, write: WriteContext) -> None:
 
 
 def plan_undo(update: EntryUpdate, returning: list[logs.Logged], write: WriteContext) -> None:
-    """Mark the locked update as undone, and create a step for each entry that `reverse_entries` is to restore."""
+    """Mark the locked bulk update as undone, and queue each undo log in `returning` for `reverse_entries`."""
     if update.entries:
         update.undo_log = {"entries": update.entries}
     validate_and_save(update, write, is_undone=True)
@@ -119,9 +119,9 @@ def plan_undo(update: EntryUpdate, returning: list[logs.Logged], write: WriteCon
 
 
 def reverse_entries(update: EntryUpdate, write: WriteContext, progress: Progress) -> None:
-    """Restore the remaining entries of an undone update, and notify their departments.
+    """Restore the activities, files or records that an undone bulk update changed, unless already restored.
 
-    An entry that has changed meanwhile is skipped and reported to `progress`.
+    Their departments are notified. One that has changed meanwhile is skipped and reported to `progress`.
     """
     planned = list(update.steps.all())
     waiting = [step for step in planned if not step.is_done]
@@ -152,7 +152,10 @@ def _reverse_entry(step: EntryUpdateStep, write: WriteContext) -> None:
 
 
 def _notify(update: EntryUpdate, words: str, write: WriteContext) -> None:
-    """Send each department one notice, and delete its steps in the same transaction."""
+    """Send each department one notice that names its activities, files or records affected by the bulk update.
+
+    The `update.steps` rows that a notice covers are deleted in the same transaction.
+    """
     by_department = defaultdict(list)
     for step in update.steps.all():
         by_department[step.undo_log["department"]].append(step)

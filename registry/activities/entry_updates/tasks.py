@@ -18,9 +18,10 @@ Item = tuple[Cause, list[OutdatedEntry]]
 
 
 class OutdatedCopies(TaskSource):
-    """Lists one task for each change that has yet to be applied to the entries that it outdated.
+    """The to-do items for changed facts that have yet to be applied to the register entries that copied them.
 
-    The task sends no notice on arrival, because the page that saves the change does (`announcements`).
+    There is one for each change. It sends no notification when it appears, because the page that saves the change does
+    (`announcements`).
     """
 
     code, title, order = "outdated_copies", "変更の一括反映", 89
@@ -42,12 +43,17 @@ class OutdatedCopies(TaskSource):
         return Task(cause.title, cause.url, detail, ("submitted", "未反映"), since=since, target=target)
 
     def _target(self, first_day: date) -> date:
-        """Return the task's target date, which is no later than `first_day`, when the entries become wrong."""
+        """Return the target date for updating register entries, no later than `first_day`, when they
+        become outdated.
+        """
         start = first_day - timedelta(days=self.assumed_days)
         return min(self.target_from(start, self.assumed_days), first_day)
 
 
 def _saved_on(entries: list[OutdatedEntry]) -> date | None:
-    """Return the date on which the entries' source models were last saved, for a change that has no date of its own."""
+    """Return the date of the last save in the tables from which the outdated register entries copied a fact.
+
+    It is used for a change that has no date of its own.
+    """
     models = entries[0].source.saved_in
     return latest(*(model.history.aggregate(at=Max("history_date"))["at"] for model in models))

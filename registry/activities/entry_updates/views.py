@@ -33,14 +33,17 @@ RECENT = timedelta(days=31)  # for an older change the date defaults to today, s
 
 @require_safe
 def entry_update_list(request: SignedInRequest) -> HttpResponse:
-    """List the changes that have yet to be applied, and the recorded entry updates, newest first."""
+    """List the bulk updates of register entries (変更の一括反映), newest first, and the changes that still need one.
+
+    Such a change, like a reorganization, has made the text of entries outdated.
+    """
     waiting = [(cause, queries.count_summary(its)) for cause, its in queries.waiting(timezone.localdate()).items()]
     updates = EntryUpdate.objects.prefetch_related("steps").order_by("-pk")
     return render(request, "registry/entry_update_list.html", {"waiting": waiting, "updates": updates})
 
 
 class UpdateEntriesForm(StepForm):
-    """The form that selects the entries to update.
+    """The form that selects which outdated register entries a bulk update (変更の一括反映) rewrites, and from when.
 
     The template renders the checkboxes of `chosen` beside the entries.
     """
@@ -57,7 +60,10 @@ class UpdateEntriesForm(StepForm):
 
 
 class StepView(ServiceFormView):
-    """Base view for applying or undoing an entry update. Its result is the update, or the job that will do the work."""
+    """Base view for applying or undoing a bulk update of register entries (変更の一括反映).
+
+    The service's result is the update, or the background job that will do the work.
+    """
 
     list_page = ("変更の一括反映", "entry_update_list")
 
@@ -69,7 +75,7 @@ class StepView(ServiceFormView):
 
 
 class UpdateEntriesView(StepView):
-    """The page that applies one change to the entries that it has outdated.
+    """The page that applies one change, such as a reorganization, to all the register entries that it made outdated.
 
     `?cause=` selects the change, by default the first pending one. With `?ticked=0` no entry is preselected.
     """

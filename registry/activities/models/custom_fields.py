@@ -113,7 +113,10 @@ REQUEST_CACHE: ContextVar[DefinitionCache] = ContextVar("custom_fields")
 
 
 def defined_fields(register: str = "") -> list[CustomField]:
-    """Return the custom fields of one register, or of both by default, including retired ones. Cached per request."""
+    """Return the custom fields of activities or of files, as `register` says, or of both by default.
+
+    Retired ones are included. Cached per request.
+    """
     cache = REQUEST_CACHE.get(DefinitionCache())
     if cache.fields is None:
         cache.fields = list(CustomField.objects.all())

@@ -13,11 +13,16 @@ from nerima_core.history.models import TrackedModel, TrackedQuerySet
 
 class EntryUpdateQuerySet(TrackedQuerySet):
     def due(self, day: date) -> Self:
-        """Return the updates that are effective by `day` and neither completed nor undone, earliest first."""
+        """Return the bulk updates of register entries that are effective by `day` and neither completed nor undone.
+
+        The earliest comes first.
+        """
         return self.filter(is_undone=False, completed_on=None, on__lte=day).order_by("on", "pk")
 
     def unfinished(self, day: date) -> Self:
-        """Return the due updates, and those whose undo or whose notices are not finished."""
+        """Return the bulk updates of register entries that are due, or still have entries to undo or to
+        notify about.
+        """
         return self.due(day) | self.filter(pk__in=EntryUpdateStep.objects.values("update"))
 
 
@@ -52,7 +57,7 @@ class EntryUpdate(TrackedModel):
 
     @property
     def entries(self) -> list[dict[str, Any]]:
-        """The undo log of each entry that the update has written."""
+        """The data needed to undo this bulk update: one dict for each register entry that it has written."""
         if self.completed_on is None and not self.is_undone:
             return [step.undo_log for step in self.steps.all()]
         return list(self.undo_log.get("entries", ()))
@@ -79,10 +84,10 @@ class EntryUpdate(TrackedModel):
 
 
 class EntryUpdateStep(models.Model):
-    """One entry's progress in a running update or undo. It is deleted once its department has been notified.
+    """One register entry's progress in a running bulk update or its undo. Deleted once its department is notified.
 
-    It is not tracked: the update's own `undo_log` gets all entries at the end, because saving that log after each entry
-    would bloat the audit trail.
+    It is not in the audit trail: the update's own `undo_log` gets all entries at the end, because saving that log after
+    each entry would bloat the trail.
     """
 
     update = models.ForeignKey(EntryUpdate, models.PROTECT, related_name="steps", verbose_name="変更の一括反映")

@@ -4,7 +4,7 @@ from registry.filing.plan_changes.base_model import AbstractPlanChange
 
 
 class PlanChange(AbstractPlanChange):
-    """A request to reschedule what was accepted for `day`, or to cancel a planned end (予定の変更)."""
+    """A request to move or cancel a register entry's start, change or end that was accepted for `day` (予定の変更)."""
 
     class Meta:
         verbose_name = "予定の変更"

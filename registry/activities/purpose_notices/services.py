@@ -22,10 +22,10 @@ ACTION = "edit_purpose_notice"
 def edit_purpose_notice(
     form: CollectingForm, *, purpose_notice: str, notice_exception: str, lock: int, actor: Actor
 ) -> CollectingForm:
-    """Save the collecting form's purpose notice or its exception.
+    """Save how a form that collects personal data (帳票) states its purpose, or the exception for not stating it.
 
-    Copies of the form in later or undecided versions are updated too, if their name and notice still match. Raises
-    StaleEdit or ValidationError.
+    Copies of the form in the activity's later or undecided versions are updated too, if their name and notice still
+    match. Raises StaleEdit, ValidationError, or DomainError if the form was removed.
     """
     rows = CollectingForm.objects.select_for_update(of=("self",))
     form = rows.select_related("version").get(pk=form.pk)

@@ -60,9 +60,10 @@ class Dependents:
 
 
 def dependents(activity: int, source: Department, on: date, *, target: int | None = None) -> Iterator[Dependents]:
-    """Yield the activity's dependent rows in `source`, its predecessors and its successors, one kind at a time.
+    """Yield the rows that go with an activity's transfer, such as its files and records, one kind at a time.
 
-    Each kind is queried only when its turn comes. The department `target` is left out.
+    These are the rows of the department `source`, its predecessors and its successors, but not of `target`. Each kind
+    is queried only when it is reached.
     """
     departments = department_lineage_ids(source, timezone.localdate()) - {target}
     # A row that a split left to both successors also stays for the other successor's activities.
@@ -110,7 +111,10 @@ def transfer_activity(
 
 @write_lock.named_transaction("業務の移管")
 def complete_activity_transfer(transfer: ActivityTransfer, *, actor: Actor) -> ActivityTransfer:
-    """Move the activity's dependent rows to the new department. Raises NotTransferable unless the transfer is due."""
+    """Carry out an activity's transfer: move its files, records and other related rows to the new department.
+
+    Raises NotTransferable unless the transfer is due.
+    """
     write = WriteContext(actor, "complete_activity_transfer", transfer.reason)
     transfer = _locked(transfer, write)
     if not ActivityTransfer.objects.due(timezone.localdate()).filter(pk=transfer.pk).exists():
@@ -165,9 +169,9 @@ def remove_from_transfer_log(move: VersionModel, on: date, write: WriteContext) 
 
 
 def apply_missed_transfers(rows: QuerySet, activities: Iterable[Activity], since: date, write: WriteContext) -> None:
-    """Apply to the revived `rows` the transfers of `activities` that they missed since they ended on `since`.
+    """Move `rows` that are back in force to the departments to which `activities` were transferred meanwhile.
 
-    The moves are added to each transfer's undo log.
+    `since` is the day on which the rows had ended. The moves are added to each transfer's undo log.
     """
     for transfer in ActivityTransfer.objects.completed().filter(activity__in=activities, on__gte=since):
         log, own = undo_log.UndoLog(transfer.target, transfer.on, write), set(rows.all())
@@ -279,7 +283,9 @@ def _complete(transfer: ActivityTransfer, write: WriteContext) -> ActivityTransf
 
 
 def _rows_in_target(transfer: ActivityTransfer) -> dict[str, str]:
-    """Return a dict from key to title for all of the activity's dependent rows in the new department."""
+    """Return a dict from key to title for the activity's files, records and other related rows in its
+    new department.
+    """
     departments = with_successors(transfer.target)
     return {
         _key(row): f"{row._meta.verbose_name}：{share.text(row)}"

@@ -23,9 +23,10 @@ ACTION, REASON = "reorganize", "課の分割により、業務の承継先に合
 
 
 def follow_splits(day: date, actor: Actor = SYSTEM) -> None:
-    """Move every activity's dependent rows to the successor that got the activity in a department split up to `day`.
+    """After the department splits up to `day`, move each activity's related rows to the successor that got it.
 
-    An activity that is rejected is reported to the office and does not block the others.
+    These rows include its personal files, proposals and drafts. An activity whose rows cannot be moved is reported to
+    the office and does not block the others.
     """
     versions = ActivityVersion.objects.filter(department__in=reached(*split_by(day)))
     for activity in Activity.objects.filter(pk__in=versions.values("activity")).order_by("pk"):
@@ -36,9 +37,10 @@ def follow_splits(day: date, actor: Actor = SYSTEM) -> None:
 
 
 def follow_moved_work(write: WriteContext, activity: int | None = None, **kwargs: object) -> None:
-    """Move dependent rows after a department split, for `activity` or, if it is None, for all due splits.
+    """Move an activity's files, proposals and other related rows to its successor department after a split.
 
-    Receives `work_moved`.
+    Receives the `work_moved` signal. If `activity` is None, all activities are handled, provided that a split has taken
+    effect and is not processed yet.
     """
     today = timezone.localdate()
     if activity is not None:
@@ -48,7 +50,7 @@ def follow_moved_work(write: WriteContext, activity: int | None = None, **kwargs
 
 
 def follow_registered(version: ActivityVersion, actor: Actor, **kwargs: object) -> None:
-    """Move a newly registered activity's dependent rows to its department, if that came out of a split.
+    """Move a newly registered activity's related rows, such as files, to its department if a split created it.
 
     Receives `activity_registered`, because a first draft is assigned to a successor only on registration.
     """

@@ -59,7 +59,9 @@ class TransferForm(StepForm):
 
 @dataclass(frozen=True)
 class Group:
-    """One kind of dependent rows in the transfer's preview, with the titles of those that move and those that stay."""
+    """A line in the preview of an activity's transfer: one kind of related rows, with those that move and those that
+    stay.
+    """
 
     label: str
     going: str

@@ -61,14 +61,18 @@ def _discard_files(item: DisposalItem, actor: Actor) -> None:
 
 
 def _trail(holding: kinds.Holding) -> QuerySet:
-    """Return the history rows of the holding's model that refer to a file. A document keeps even replaced files."""
+    """Return the history rows of `holding.model` that refer to a stored file.
+
+    History is read because a file that was replaced still belongs to its document.
+    """
     rows: QuerySet = holding.model.history.exclude(**{holding.file: None})  # type: ignore[attr-defined]
     return rows
 
 
 def _released_references(item: DisposalItem) -> dict[tuple[type[Model], str], QuerySet]:
-    """Return the file-referencing history rows of this document and of those destroyed earlier, in the form `in_use`
-    takes.
+    """Return the history rows that no longer keep a stored file in use: those of this and of destroyed documents.
+
+    The dict is keyed by (history model, file field), as `in_use` expects.
     """
     ended = DisposalItem.objects.filter(status=ItemStatus.DISPOSED) | DisposalItem.objects.filter(pk=item.pk)
     given_up = {}
@@ -81,7 +85,7 @@ def _released_references(item: DisposalItem) -> dict[tuple[type[Model], str], Qu
 
 
 def _recount_earlier_items(item: DisposalItem, digests: set[str], actor: Actor) -> None:
-    """Recount the files just destroyed on the list's earlier items, which had counted them as kept.
+    """Count the files just destroyed as destroyed, not kept, on the disposal list's earlier items that shared them.
 
     A file shared by several documents of one list is destroyed only with the last of them.
     """

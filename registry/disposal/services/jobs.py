@@ -42,7 +42,7 @@ def start_disposal(
 
 
 def work(job: Job, progress: Progress, disposal: int) -> None:
-    """Run the disposal job: destroy the list's remaining documents, and report those that were spared."""
+    """Destroy the remaining documents on a list of expired ones, as a background job, and report those spared."""
     decided = _carry_out(Disposal.objects.get(pk=disposal), job.owner, progress)
     for item in decided.items.spared():
         progress.fail(str(item), SPARED)
@@ -51,7 +51,7 @@ def work(job: Job, progress: Progress, disposal: int) -> None:
 
 
 def finish_abandoned(now: datetime) -> None:
-    """Finish the running disposals whose job has given up.
+    """Finish destroying the expired documents of each disposal list whose background job has given up.
 
     This is a periodic job, so it is retried, and a failure shows up as a task.
     """

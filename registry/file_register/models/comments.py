@@ -11,7 +11,10 @@ from registry.filing.sheets.comment_base import CommentState
 
 
 class CellComment(TrackedModel):
-    """A reviewer's comment on one cell of an activity or a file. A reviewer has at most one per cell in each review."""
+    """A reviewer's comment on one field of the registration form of an activity or a personal data file.
+
+    A reviewer has at most one per field in each review.
+    """
 
     activity_version = models.ForeignKey(
         ActivityVersion, models.PROTECT, null=True, blank=True, related_name="comments", verbose_name="業務登録"
@@ -51,5 +54,8 @@ class CellComment(TrackedModel):
 
     @property
     def place(self) -> str:
-        """The label of the commented cell. Comments on records (記録票) have a property of the same name."""
+        """The label of the form field that the comment is about.
+
+        Comments on records (記録票) have the same property.
+        """
         return self.label

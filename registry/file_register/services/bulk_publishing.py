@@ -27,7 +27,7 @@ _NAMED = 3  # how many files an error message names
 
 @dataclass(frozen=True)
 class Candidate:
-    """A migrated file that was never published, with the public register that it belongs in.
+    """An imported personal data file that was never published, with the public register that it belongs in.
 
     `register` is None if the file cannot be published, and `obstacle` then says why.
     """
@@ -62,18 +62,19 @@ def _candidate(version: PersonalFileVersion, day: date) -> Candidate:
 
 
 def digest(found: list[Candidate]) -> str:
-    """Return a hash of the candidates that changes whenever their contents or their target registers do."""
+    """Return a hash of the files awaiting publication, which changes with their contents or target registers."""
     seen = [(one.version.pk, one.version.lock, str(one.register), one.is_undecided) for one in found]
     return hashlib.sha256(repr(seen).encode()).hexdigest()
 
 
 @write_lock.named_transaction("移行したファイルの一括公表")
 def publish_migrated_files(*, on: date, seen: str, actor: Actor, with_undecided: bool = False) -> list[PublicEntry]:
-    """Publish each of today's `candidates` in its required public register, dated `on`; all or none.
+    """Publish the imported personal data files that were never published, dated `on`; all or none.
 
-    `seen` is their `digest` as the user saw them. A file whose count of persons is unknown is published only if
-    `with_undecided` is true. Raises NotPermitted, DomainError, or ValidationError for a future date or one on which a
-    file could not have been published as it is today.
+    Each goes into the public register that it belongs in. `seen` is the `digest` of the `candidates` as the user saw
+    them. A file whose count of persons is unknown is published only if `with_undecided` is true. Raises NotPermitted,
+    DomainError, or ValidationError for a future date or one on which a file could not have been published as it is
+    today.
     """
     rules.require_action(actor, ACTION)
     refuse_ahead("on", on)
@@ -99,7 +100,8 @@ def publish_migrated_files(*, on: date, seen: str, actor: Actor, with_undecided:
 def _require_possible(chosen: list[Candidate], on: date) -> None:
     """Raise ValidationError unless each chosen file could have been published on `on` in the same register as today.
 
-    A file that had no count of persons by `on` is undecided on that date, which allows the Act's register.
+    A file whose number of persons was still unknown on `on` is allowed in the Act's public register
+    (個人情報ファイル簿).
     """
     then = {one.version.pk: one for one in candidates(on)}
 

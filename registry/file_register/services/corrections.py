@@ -80,7 +80,7 @@ class Files(CustomFieldRegister):
         validate_and_save(last.file, write, abolished_on=on, abolition_reason=reason)
 
     def department_after(self, change: Any, base: Any) -> Department:
-        """Return the department that `change` has once it is based on `base`.
+        """Return the department that will own the file once `change` is registered on top of the version `base`.
 
         That is the department of `base`, unless a successor department filed the change and so takes over the file.
         """
@@ -148,10 +148,9 @@ class Files(CustomFieldRegister):
         steps.refuse_before_activity(version, on)
 
     def before_new_end(self, last: Any, on: date, write: WriteContext) -> Any:
-        """Withdraw the file's trailing versions that a move created on or after the new end `on`; return the new last
-        version.
+        """Withdraw a file's last versions that a transfer or the like created on or after its new end date `on`.
 
-        A file that was no longer held on the date of a transfer did not move with it.
+        Return the new last version. A file that was no longer held on the date of a transfer did not move with it.
         """
         while last.moved and on <= last.valid_from:
             remove_from_transfer_log(last, last.valid_from, write)
@@ -186,7 +185,10 @@ def correct_personal_file(
 
 
 def register_effects() -> None:
-    """Register the file register, the side effects of its undos and its rewrite receiver. Called once, at startup."""
+    """Plug personal files into the shared filing workflow, and register how undos affect them. Called once, at startup.
+
+    Also connects the receiver that preserves a file's published text before its version is overwritten.
+    """
     transitions.REGISTERS[FILES.model] = TIMELINES[FILES.identity] = FILES
     undo_effects.register(FILES.undo_registration, _registration_undo_effects)
     undo_effects.register(FILES.undo_abolition, _abolition_undo_effects)

@@ -16,7 +16,7 @@ from registry.filing.states import FilingStatus
 
 
 class AbstractPlanChange(DepartmentScoped, TrackedModel):
-    """A request to reschedule or cancel a start, change or end that was accepted for `day` (予定の変更)."""
+    """A request to move or cancel a register entry's start, change or end that was accepted for `day` (予定の変更)."""
 
     table: ClassVar[type[AbstractPlanChange]]  # the concrete model, which its app sets at startup
 
@@ -43,17 +43,20 @@ class AbstractPlanChange(DepartmentScoped, TrackedModel):
 
     @property
     def is_final(self) -> bool:
-        """Whether the request cancels a start or a change, which cannot be undone."""
+        """Whether the request cancels a register entry's scheduled start or change. That cannot be undone."""
         return self.on is None and any(one["key"].endswith("start") for one in self.members[:1])
 
     @property
     def is_duplicate(self) -> bool:
-        """Whether the request strikes out whole entries that were filed twice."""
+        """Whether the request deletes whole register entries because they were filed twice."""
         return any(member.get("is_duplicate") for member in self.members)
 
     @property
     def is_late(self) -> bool:
-        """Whether accepting the request today would change what has already been in force."""
+        """Whether accepting this request to move or cancel a scheduled date would now have retroactive effect.
+
+        That is so if the scheduled date has arrived, or the new date has passed.
+        """
         today = timezone.localdate()
         return self.day <= today or (self.on or today) < today
 
@@ -63,8 +66,9 @@ class AbstractPlanChange(DepartmentScoped, TrackedModel):
 
     @classmethod
     def shared_with(cls, departments: Iterable[int]) -> Q:
-        """Return the filter for the requests that all staff may see: the accepted ones, since their entries are visible
-        too.
+        """Return a Q for the rescheduling requests that all staff may see: the accepted ones.
+
+        The register entries that they concern are visible to all staff too.
         """
         return Q(status=FilingStatus.REGISTERED)
 

@@ -41,7 +41,10 @@ class MenuOption(NamedTuple):
 
 
 class Menu(NamedTuple):
-    """An entry's change menu, for registry/_change_menu.html. `waiting` is the entry's pending plan change, if any."""
+    """The options for changing, ending or correcting a register entry, for registry/_change_menu.html.
+
+    `waiting` is the entry's pending request to reschedule or cancel a planned start, change or end, if any.
+    """
 
     options: list[MenuOption]
     waiting: AbstractPlanChange | None = None
@@ -54,7 +57,7 @@ def change_menu_actions(its: Timeline) -> list[str]:
 
 
 def plan_url(plan: Plan, *, calls_off: bool = False) -> str:
-    """Return the URL of the form that reschedules the plan, or with `calls_off` cancels it."""
+    """Return the URL of the form that reschedules an entry's accepted start or end, or with `calls_off` cancels it."""
     of_end, of_start = ("continue", "cancel") if calls_off else ("end", "start")
     what = of_end if plan.is_end else of_start
     return reverse(services.SUBMIT, args=[plan.timeline.identity, plan.version.pk, what])
@@ -69,10 +72,10 @@ def change_menu(
     allowed: Collection[str] | None = None,
     was_changed: bool = True,
 ) -> Menu:
-    """Return the change menu that `user` gets for the entry with these `versions`.
+    """Return the options that `user` has for changing, ending or correcting the register entry with these `versions`.
 
     `is_busy` is whether a version is being filed. To save queries, a page that already knows them passes `allowed`, the
-    permitted actions, and `was_changed`, whether any plan change (予定の変更) names the entry.
+    permitted actions, and `was_changed`, whether the entry ever had a request to reschedule or cancel (予定の変更).
     """
     if not versions:
         return Menu([])
@@ -130,9 +133,10 @@ def _correction_options(plans: Sequence[Plan], today: date) -> Iterator[MenuOpti
 
 
 def _change_options(its: Timeline, line: Sequence[Version]) -> Iterator[MenuOption]:
-    """Yield a "content changes" menu option for the first version in `line` and each later one that a person filed.
+    """Yield a "content changes" menu option for the first version in `line` and each later one that a person submitted.
 
-    Each needs its own option, because a change is drafted from the version in force on its date.
+    `line` is a register entry's versions in date order. Each needs its own option, because a change is drafted from the
+    version in force on its date.
     """
     first, *later = [line[0], *(one for one in line[1:] if not getattr(one, "moved", False))]
     before = f"（{format_date(later[0].valid_from)}より前から）" if later else ""

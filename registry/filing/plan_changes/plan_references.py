@@ -17,7 +17,9 @@ type Member = dict[str, Any]  # an item of `PlanChange.members`
 
 
 class PlanGone(DomainError):
-    """Raised when an entry or its planned dates have changed since a plan change was requested for it."""
+    """Raised when a register entry or its dates have changed since a request to reschedule or cancel was
+    made for it.
+    """
 
     def __init__(self, title: str, changed: str = "登録の内容または予定") -> None:
         super().__init__(
@@ -26,7 +28,10 @@ class PlanGone(DomainError):
 
 
 def member_for(plan: Plan) -> Member:
-    """Return the JSON snapshot of the plan that a request stores in `PlanChange.members`."""
+    """Return a JSON snapshot of an entry's scheduled start or end, for a request to reschedule or cancel it.
+
+    The request stores it in `PlanChange.members`.
+    """
     timeline = plan.timeline
     days = {"written": plan.written, "former_written": timeline.written_start(plan)}
     return {
@@ -51,9 +56,10 @@ def version_for(member: Member) -> Version:
 
 
 def plans_of(change: AbstractPlanChange, day: date) -> list[Plan]:
-    """Return the plans that the request names, as currently scheduled for `day`.
+    """Return the scheduled starts and ends that a request to reschedule or cancel names, as now set for `day`.
 
-    `day` is `change.day`, or `change.on` for an undo. Raises PlanGone if one is no longer scheduled so.
+    `day` is the original date `change.day`, or the new date `change.on` for an undo. Raises PlanGone if one is no
+    longer scheduled so.
     """
     found = []
     for member in change.members:
@@ -67,8 +73,9 @@ def plans_of(change: AbstractPlanChange, day: date) -> list[Plan]:
 
 
 def require_unchanged(change: AbstractPlanChange) -> None:
-    """Raise PlanGone if one of the request's entries has other versions, dates or another owner than
-    when it was made.
+    """Raise PlanGone if an entry has changed since the request to reschedule or cancel its start, change or end.
+
+    Changes to its versions, its dates and its department count.
     """
     asked_at = _requested_at(change)
     for member in change.members:
@@ -86,7 +93,7 @@ def require_unchanged(change: AbstractPlanChange) -> None:
 
 
 def why_outdated(change: AbstractPlanChange) -> str:
-    """Return a message that says why the plan change request is outdated, or "" if it is not."""
+    """Return why a request to reschedule or cancel an entry's start, change or end is outdated, or "" if it is not."""
     try:
         require_unchanged(change)
     except PlanGone as gone:
@@ -95,7 +102,10 @@ def why_outdated(change: AbstractPlanChange) -> str:
 
 
 def later_writes(change: AbstractPlanChange) -> Iterator[str]:
-    """Yield a message for each of the request's versions that was written to after the request, as by a correction."""
+    """Yield a message for each version named in a request to reschedule or cancel that was written to afterwards.
+
+    A correction is such a write.
+    """
     asked_at = _requested_at(change)
     for member in change.members:
         writes = version_for(member).history.filter(history_date__gt=asked_at).order_by("history_id")
@@ -123,7 +133,7 @@ def _entry_state(timeline: Timeline, versions: Iterable[Version]) -> dict[str, A
 def _final_successors(department_id: int) -> list[Department]:
     """Return the department's final successors, or the department itself if it does not end.
 
-    A renamed or merged department keeps its requests.
+    Comparing these keeps a request to reschedule valid after its department is renamed or merged.
     """
     department = Department.objects.filter(pk=department_id).first()
     return successors_on(department, date.max) if department else []

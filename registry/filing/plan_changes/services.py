@@ -54,17 +54,21 @@ LAPSE = "lapse_plan_change"
 
 
 def plan_changes_for_entry(version: Version) -> QuerySet[AbstractPlanChange]:
-    """Return the plan change requests that name the version's entry and were not withdrawn, newest first."""
+    """Return the requests to move or cancel a start or end date of this activity, file or record, newest first.
+
+    Withdrawn requests are left out.
+    """
     named = Q(members__icontains=f'"{timeline_of(version).key(version)}')
     return plan_changes().filter(named).exclude(status=Status.WITHDRAWN).order_by("-pk")
 
 
 def together(plan: Plan, *, calls_off: bool, is_duplicate: bool = False) -> list[Plan]:
-    """Return `plan`, followed by the other plans of its activities that may be rescheduled or canceled with it.
+    """Return `plan`, an accepted start or end date, then the others that may be moved or canceled with it.
 
-    These are the plans on the same date. For a cancellation (`calls_off`), starts go only with starts and ends with
-    ends, and companions on other dates count too. For an activity that was filed twice (`is_duplicate`), they are the
-    starts of all its entries, on any date.
+    These are the starts and ends on the same date of its activities and their files and records. For a cancellation
+    (`calls_off`), starts go only with starts and ends with ends, and a file filed with the activity or a paired record
+    may count on another date too. For an activity that was filed twice (`is_duplicate`), they are all those starts, on
+    any date.
     """
     activities = plan.timeline.activities(plan.version)
     others: list[Plan] = []
@@ -84,17 +88,20 @@ def together(plan: Plan, *, calls_off: bool, is_duplicate: bool = False) -> list
 
 
 def _is_start_of_companion(file: Plan, activity: Plan) -> bool:
-    """Return whether the plan `file` is the start of a file that was filed with `activity`, even on a later date."""
+    """Return whether `file` is the start of a personal data file submitted together with `activity`'s version.
+
+    The file may start on a later date than the activity.
+    """
     return file.is_start and getattr(file.version, "filed_with", None) == activity.version
 
 
 def last_day_field(plan: Plan) -> str:
-    """Return the name of the form field for the plan's new last day."""
+    """Return the name of the form field for a record's new last day, asked when its start `plan` is moved."""
     return f"last_day-{plan.key}"
 
 
 def remarks(plans: Sequence[Plan], on: date | None) -> Iterator[str]:
-    """Yield warnings about what would be inconsistent if the plans were moved to `on`, or canceled if it is None."""
+    """Yield warnings about inconsistencies from moving these start or end dates to `on`; None means canceling."""
     return (f"{one.title}：{words}" for one in plans for words in one.timeline.remarks(one, on))
 
 
@@ -110,11 +117,11 @@ def submit_plan_change(
     is_duplicate: bool = False,
     written: PartialDate | None = None,
 ) -> AbstractPlanChange:
-    """Submit a request to move `plan` to `on`, or to cancel it if `on` is None (予定の変更の申請).
+    """Submit a request to move `plan`, an accepted start or end date, to `on`; None cancels it (予定の変更の申請).
 
-    `chosen` are the keys of the other plans to include. `last_days` gives, by plan key, the new ends of records whose
-    start moves. `is_duplicate` cancels the whole entry. `written` is the month that begins with `on`, if no exact day
-    is known.
+    `chosen` are the keys of the other starts and ends to include. `last_days` gives, by plan key, the new ends of
+    records whose start moves. `is_duplicate` cancels the whole activity, file or record as filed twice. `written` is
+    the month that begins with `on`, if no exact day is known.
 
     Raises DomainError, and whatever accepting the request today would raise.
     """
@@ -166,9 +173,9 @@ def submit_plan_change(
 def approve_plan_change(
     change: AbstractPlanChange, *, actor: Actor, on_paper: PaperApproval | None = None
 ) -> AbstractPlanChange:
-    """Record the department head's approval (課長承認), which submits the request to the office.
+    """Record the department head's approval (課長承認) of a request to move or cancel a start or end date.
 
-    Raises PlanGone or PaperApprovalMissing.
+    This submits the request to the privacy office. Raises PlanGone or PaperApprovalMissing.
     """
     change = lock_and_authorize(change, actor, action := "approve_plan_change")
     require_unchanged(change)
@@ -183,7 +190,7 @@ def approve_plan_change(
 def accept_plan_change(
     change: AbstractPlanChange, *, actor: Actor, on_paper: PaperApproval | None = None
 ) -> AbstractPlanChange:
-    """Accept the request (受理), and reschedule or cancel its plans: all or none.
+    """Accept (受理) a request to move or cancel start or end dates, and apply it to all of them or none.
 
     Raises PlanGone, DomainError, ValidationError or PaperApprovalMissing.
     """
@@ -200,9 +207,10 @@ def accept_plan_change(
 
 @transaction.atomic
 def withdraw_plan_change(change: AbstractPlanChange, *, reason: str, actor: Actor) -> AbstractPlanChange:
-    """Close the request without effect, for both a return (差戻し) and a withdrawal (取下げ).
+    """Close a request to move or cancel a start or end date, without applying it.
 
-    A request cannot be edited, so the department submits a new one if needed.
+    This serves both a return (差戻し) and a withdrawal (取下げ). A request cannot be edited, so the department submits
+    a new one if needed.
     """
     change = lock_and_authorize(change, actor, action := "withdraw_plan_change")
     return validate_and_save(change, WriteContext(actor, action, reason), status=Status.WITHDRAWN, return_reason=reason)
@@ -210,7 +218,7 @@ def withdraw_plan_change(change: AbstractPlanChange, *, reason: str, actor: Acto
 
 @transaction.atomic
 def undo_plan_change(change: AbstractPlanChange, *, reason: str, actor: Actor) -> AbstractPlanChange:
-    """Undo the acceptance of the request (受理の取消し), restoring the original dates of its plans.
+    """Undo the acceptance (受理の取消し) of a request to move or cancel start or end dates, restoring them.
 
     Raises DomainError if the old or the new date has come, or if the request canceled a start or a change.
     """
@@ -232,9 +240,9 @@ def undo_plan_change(change: AbstractPlanChange, *, reason: str, actor: Actor) -
 
 
 def lapse_outdated(write: WriteContext, **kwargs: object) -> None:
-    """Withdraw the pending plan change requests that are outdated, as after a transfer or a reorganization.
+    """Withdraw the pending requests to move or cancel a start or end date that have become outdated.
 
-    The entry's new owner could not even see them.
+    That happens after a transfer or a reorganization, when the new department could not even see them.
     """
     for change in plan_changes().filter(status__in=HANDED_ON).order_by("pk"):
         _lapse_if_outdated(change, write.actor)
@@ -258,9 +266,9 @@ def _lapse_if_outdated(change: AbstractPlanChange, actor: Actor) -> bool:
 
 
 def _lock_entries(versions: Iterable[Version]) -> None:
-    """Lock the versions' entries in the order that every writer uses.
+    """Lock the activities, files and records that the versions belong to, in the order that every writer uses.
 
-    That is activities, then files, then proposals with their records. A plan change request is locked last.
+    That is activities, then files, then proposals with their records. A request to change their dates is locked last.
     """
     entries = [(timeline_of(version), version) for version in versions]
     activities = [pk for timeline, version in entries for pk in timeline.activities_to_lock(version)]
@@ -279,9 +287,9 @@ def _title(plan: Plan, on: date | None, is_duplicate: bool) -> str:
 
 
 def _with_last_days(plans: Sequence[Plan], on: date, typed: Mapping[str, date | None]) -> list[Plan]:
-    """Return the plans with the new last days that were entered in `typed`, by plan key.
+    """Return the `plans` (starts or ends being moved to `on`), each with its record's new last days.
 
-    Raises ValidationError for each record that would end before its new start `on`.
+    `typed` has the entered last days by plan key. Raises ValidationError for each record that would end before `on`.
     """
     found = []
     errors = {}
@@ -301,7 +309,7 @@ def _with_last_days(plans: Sequence[Plan], on: date, typed: Mapping[str, date | 
 
 
 def _action(change: AbstractPlanChange) -> str:
-    """Return the action code that the entries' audit trail gets if the request is accepted today."""
+    """Return the audit trail's action code for applying this request to move or cancel a date today."""
     if change.is_duplicate:
         return STRIKE_DUPLICATE
     if change.on:
@@ -336,7 +344,7 @@ def _apply(change: AbstractPlanChange, day: date, on: date | None, write: WriteC
 
 
 def _is_only_plan(plan: Plan) -> bool:
-    """Return whether `plan` is its entry's only start, change or end.
+    """Return whether `plan` is the only start, change or end that its activity, file or record has.
 
     A record that was changed from its first day has two versions, but one start.
     """

@@ -37,7 +37,11 @@ def _require_month(day: PartialDate) -> None:
 
 
 class PlanChangeForm(StepForm):
-    """The form for a plan change: the new date (unless canceling), which of the `others` to include, and the reason."""
+    """The form that asks to move or cancel a register entry's scheduled start or end (予定の変更).
+
+    It takes the new date (unless cancelling), which of the related starts and ends (`others`) to include, and the
+    reason.
+    """
 
     on = day_field("変更後の日")
     chosen = forms.MultipleChoiceField(
@@ -111,10 +115,10 @@ class PlanChangeForm(StepForm):
 
 
 class SubmitView(ServiceFormView):
-    """The page that requests a plan change.
+    """The page on which a department asks to move or cancel a register entry's accepted start or end (予定の変更).
 
     The URL's `what` is "start" or "end" to move that date, "cancel" to cancel a start, "continue" to cancel an end, or
-    "duplicate" to strike out the whole entry.
+    "duplicate" to delete an entry that was filed twice.
     """
 
     form_class, service, template_name = PlanChangeForm, services.submit_plan_change, "registry/submit_plan_change.html"
@@ -122,7 +126,9 @@ class SubmitView(ServiceFormView):
     submit_label = "申請"
 
     def dispatch(self, request: HttpRequest, *args: object, **kwargs: object) -> HttpResponseBase:
-        """Redirect to the entry's page, with a warning, if the link names a plan that was superseded or canceled."""
+        """Redirect to the register entry's page, with a warning, if the start or end to change is no
+        longer scheduled.
+        """
         try:
             return super().dispatch(request, *args, **kwargs)
         except plan_references.PlanGone:
@@ -156,7 +162,10 @@ class SubmitView(ServiceFormView):
 
     @cached_property
     def together(self) -> dict[Plan, bool]:
-        """A dict from each other plan that could be changed along with this one to whether the user may change it."""
+        """The other scheduled starts and ends that could be moved or cancelled along with this register entry's.
+
+        It is a dict from each one to whether the user may request that.
+        """
         plans = services.together(self.plan, calls_off=self.calls_off, is_duplicate=self.is_duplicate)[1:]
         return {one: rules.may_on(self.user, services.SUBMIT, one.version) for one in plans}
 
@@ -180,7 +189,7 @@ class SubmitView(ServiceFormView):
         return "" if rules.may(self.user, "accept_plan_change") else handed_on_message(self.user, result)
 
     def get_next_url(self, result: AbstractPlanChange) -> str:
-        """Return the URL of the acceptance page if the user may accept the request, or else of the request's page."""
+        """Return the page for accepting the request just submitted if the user may do so, or else its detail page."""
         route = "accept_plan_change" if rules.may_on(self.user, "accept_plan_change", result) else "view_planchange"
         return reverse(route, args=[result.pk])
 
@@ -209,13 +218,16 @@ def _new_last_day(member: plan_references.Member) -> date | None:
 
 @require_safe
 def view_planchange(request: SignedInRequest, pk: int) -> HttpResponse:
-    """Show a plan change request, with the steps that the user can take."""
+    """Show a request to move or cancel a register entry's scheduled start or end, with the user's possible actions."""
     change = rules.find(plan_changes(), request.user, "view_planchange", pk=pk)
     return render(request, "registry/view_planchange.html", _context(change))
 
 
 class StepView(ServiceFormView):
-    """Base view for a step of a plan change request, with the form below a summary of the request."""
+    """Base view for acting on a request to move or cancel a register entry's scheduled start or end.
+
+    It shows the form below a summary of the request.
+    """
 
     queryset = plan_changes()
     template_name = "registry/plan_change.html"

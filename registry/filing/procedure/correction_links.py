@@ -13,9 +13,10 @@ from registry.filing.procedure.version_writes import Status
 
 
 def corrections(register: Register, user: User, shown: Any, registered: Sequence[Any]) -> list[tuple[str, str]]:
-    """Return (label, URL) for each correction and undo that `user` may make to the `shown` and the newest version.
+    """Return (label, URL) links with which `user` may correct or undo a registered activity or personal data file.
 
-    `registered` are the entry's registered versions, newest first. Runs no query.
+    They apply to the version `shown` and to the newest one. `registered` are the registered versions, newest first.
+    Runs no query.
     """
     if not registered:
         return []
@@ -46,9 +47,10 @@ def corrections(register: Register, user: User, shown: Any, registered: Sequence
 
 
 def undo_of_withdrawal(register: Register, user: User, versions: Sequence[Any]) -> list[tuple[str, str]]:
-    """Return a list with the (label, URL) that undoes the entry's newest withdrawal, or `[]` if `user` can undo none.
+    """Return a list with the (label, URL) that restores an activity's or file's last withdrawn filing, or `[]`.
 
-    A withdrawal that a later change has overtaken does not count. `versions` are those of `in_sight`, newest first.
+    It is empty if `user` may not restore it, or a later change has overtaken it. `versions` are those that the user may
+    see, newest first.
     """
     newest = next((one for one in versions if one.status == Status.REGISTERED), None)
     if versions[0].under_way or (newest and register.abolition(newest)[0]):

@@ -119,7 +119,10 @@ def undo_registration(version: Version, *, reason: str, actor: Actor) -> Version
 
 
 def call_off_registration(register: Register, version: Any, write: WriteContext) -> None:
-    """Withdraw the registered version of a start or a change that does not take place. Raises UndoBlocked."""
+    """Withdraw a register entry's already registered version, because that start or change will not take place.
+
+    Raises UndoBlocked.
+    """
     if version.replaces_id is None:
         register.unpublish(version, write)
         if version.supersedes_id:  # the version that it superseded must not take effect in its place
@@ -130,7 +133,10 @@ def call_off_registration(register: Register, version: Any, write: WriteContext)
 
 
 def strike_out(register: Register, version: Any, write: WriteContext) -> None:
-    """Withdraw a whole entry, with its changes and its abolition. Raises UndoBlocked."""
+    """Withdraw a whole register entry (an activity or a personal data file), with its changes and its abolition.
+
+    Raises UndoBlocked.
+    """
     last = register.last(version)
     if register.abolition(last)[0]:
         register.set_abolition(last, None, "", write)
@@ -181,9 +187,9 @@ def abolition_effects(register: Register, version: Any, *, alone: bool = False) 
 
 @transaction.atomic
 def undo_abolition(version: Version, *, reason: str, actor: Actor, alone: bool = False) -> Version:
-    """Undo the entry's abolition (廃止の取消し), so that it is in force without a gap, and return its last version.
+    """Undo a register entry's abolition (廃止の取消し), so that it stays in force, and return its last version.
 
-    Raises UndoBlocked.
+    With `alone`, what was done elsewhere because of the abolition is not undone. Raises UndoBlocked.
     """
     register = register_of(version)
     write = WriteContext(actor, register.undo_abolition, reason)
@@ -223,7 +229,10 @@ def _unregister(register: Register, version: Any, moves: list[Any], copies: list
 
 
 def _origins(version: Any) -> Iterator[Any]:
-    """Yield the versions whose text `version` inherited when only the department changed, newest first."""
+    """Yield the earlier versions whose text this version of a register entry copied, newest first.
+
+    A version is such a copy if it changed only the responsible department.
+    """
     while version.moved:
         version = version.replaces
         yield version

@@ -55,7 +55,9 @@ def versions_visible_to(versions: QuerySet, user: User) -> QuerySet:
 
 
 def _kept_comments(user: User, versions: Sequence[Any], shown: Version) -> list[Comment]:
-    """Return the comments kept for reference on the `shown` version and on later filings, such as a future change."""
+    """Return the reviewers' comments that need no answer (参考), on the `shown` version and on those
+    created after it.
+    """
     return [
         comment
         for version in versions
@@ -65,11 +67,12 @@ def _kept_comments(user: User, versions: Sequence[Any], shown: Version) -> list[
 
 
 class EntryPage:
-    """The content of an activity's or a file's page as of `day`.
+    """The content of the page of a business activity or a personal data file, as of `day`.
 
-    `shown` is the version in force then, else the next, else the last, else the draft. In `query`, `version` may select
-    the undecided version, and `changes` switches the change marks on.
-    `pending` is the undecided version, and `undecided` is the same if it is a change. The buttons are those of today.
+    `shown` is the version in force then, else the next, else the last, else the draft. `pending` is the version that is
+    still being drafted or reviewed. `undecided` is the same, but None if no version is registered yet. In `query`,
+    `version` may select the pending version, and `changes` highlights the differences from the previous one. The
+    buttons are those of today.
     """
 
     register: ClassVar[Register]
@@ -128,9 +131,9 @@ class EntryPage:
 
     @property
     def steps(self) -> dict[str, Button]:
-        """The buttons for the pending version's steps, by action code.
+        """The buttons to edit, submit, approve, register, return or withdraw the version in progress, by action code.
 
-        A request for abolition (廃止) has no edit buttons.
+        A request to abolish (廃止) the activity or file has no edit buttons.
         """
         if self.pending is None:
             return {}
@@ -149,7 +152,9 @@ class EntryPage:
 
 
 def _submit_label() -> str:
-    """Return the submit button's label, which does not say "submit" where a single officer does everything."""
+    """Return the submit button's label, which says "finalize" if one officer does all the municipality's
+    privacy work.
+    """
     town = municipality.last_read()
     if town.has_one_officer:
         return "内容を確定"

@@ -38,7 +38,9 @@ class ReasonForm(StepForm):
 
 
 class DatedForm(StepForm):
-    """Base form for a step that takes effect on the date `on`, which must be within the remaining life of the entry."""
+    """Base form for changing or ending an activity or a file on the date `on`, which is checked against
+    its versions.
+    """
 
     is_end = False
 
@@ -108,7 +110,7 @@ class UndoForm(StepForm):
 
 
 class UndoAbolitionForm(UndoForm):
-    """The form that undoes an abolition (廃止の取消し), optionally without its side effects."""
+    """The form that undoes the abolition (廃止の取消し) of an activity or a file, optionally changing nothing else."""
 
     alone = forms.BooleanField(
         label="廃止のみを取り消す",

@@ -34,14 +34,14 @@ class HistoryRow(Protocol):
 
 @dataclass(frozen=True)
 class Scope:
-    """The rows and actions to search for writes that an undo will not reverse.
+    """Where to look for the changes that were made after an action, and that undoing the action will leave.
 
-    own         the rows of the step; the undo restores the fields that the step wrote there
-    near        other rows that may have been changed because of the step
+    own         the rows that the action wrote; the undo restores the fields that it wrote there
+    near        other rows that may have been changed because of the action
     restored    rows that the undo restores as a whole
-    also_steps  actions that count as the step, besides those whose `reverse` is the undo
+    also_steps  names of actions that count as the action, besides those whose rule names the undo as `reverse`
     takes_back  later actions that the undo reverses too
-    ended_on    a version that was ended on this day ended with the step, even if that was entered first
+    ended_on    a version that was ended on this day counts as a later change, even if that was entered first
     """
 
     own: Sequence[Model]
@@ -54,9 +54,10 @@ class Scope:
 
 @dataclass
 class Remainder:
-    """A row with later writes that an undo will leave in place, as listed on the undo's page.
+    """A row that was changed again after the action being undone, with the changes that the undo will leave.
 
-    `writes` maps each action to its history row, the labels of the fields that it wrote, and the URL of its own undo.
+    It is listed on the undo's page. `writes` maps each later action to its history row, the labels of the fields that
+    it wrote, and the URL of its own undo.
     """
 
     title: str
@@ -66,10 +67,10 @@ class Remainder:
 
 
 def writes_left_by_undo(user: User, undo: str, scope: Scope) -> list[Remainder]:
-    """Return the rows in `scope` with later writes that the action `undo` will not reverse, as far as `user` may see
-    them.
+    """Return the rows in `scope` that were changed after the action being undone, in ways that `undo` will leave.
 
-    A row without a page of its own is listed under the row that it belongs to.
+    Only rows that `user` may see are returned. A row without a page of its own is listed under the row that it belongs
+    to.
     """
     steps = {*scope.also_steps, *(action for action, rule in rules.RULES.items() if rule.reverse == undo)}
     own = [one for trail in trails_of(scope.own).values() for one in trail if one.action in steps]
@@ -139,8 +140,9 @@ def _writes_still_in_effect(
     steps: Collection[str],
     restores: set[str],
 ) -> Iterator[tuple[HistoryRow, dict[str, str]]]:
-    """Yield each later write in a row's `trail` that is still in effect, with a dict of its fields'
-    names and labels.
+    """Yield each history row in `trail` that came after the action being undone and is still in effect.
+
+    Each comes with a dict from name to label of the fields that it changed.
     """
     now = trail[-1] if trail else None
     is_gone = getattr(now, "status", "") == "withdrawn" or any(getattr(now, name, False) for name in _GONE)

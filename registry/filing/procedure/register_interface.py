@@ -49,9 +49,10 @@ def notify_departments(departments: Iterable[Department], text: str, url: str, a
 
 
 class Register(Timeline):
-    """Base class for the register (台帳) of activities or of files: its version model, action codes and operations.
+    """Base class for the register (台帳) of activities or of personal files: its model, action codes and operations.
 
-    A version with `moved` was not filed by anybody, but split off by a transfer, a reorganization or an entry update.
+    An entry is one activity or file, stored as dated versions. A version with `moved` was not submitted by anybody: it
+    was created by a transfer to another department, a reorganization or a bulk update (変更の一括反映).
     """
 
     parts_label: str
@@ -98,7 +99,10 @@ class Register(Timeline):
         return [self.label(name) for name in empty_fields(version, self.required())]
 
     def say(self, version: Any, values: Content, write: WriteContext) -> None:
-        """Write `values`, a subset of `content`, to the version in place, including its parts in another table."""
+        """Overwrite the version with `values`, a dict with some of the keys that the method `content` returns.
+
+        The key `PARTS` replaces its rows in another table: an activity's forms, or a file's activities.
+        """
         self.fill(version, {name: value for name, value in values.items() if name != PARTS}, write)
         rewrite(version, write)
         if PARTS in values:
@@ -192,7 +196,8 @@ class Register(Timeline):
     def supersede(self, version: Any, values: Content, write: WriteContext) -> None:
         """Replace the registered version with a copy that has `values`.
 
-        A version that a move split off is rewritten in place instead, since nobody filed it.
+        A version that a transfer or the like created (`moved`) is rewritten in place instead, since nobody submitted
+        it.
         """
         if not version.moved:
             columns = {one.attname: getattr(version, one.attname) for one in version._meta.concrete_fields}
@@ -205,7 +210,7 @@ class Register(Timeline):
         self.say(version, values, write)
 
     def moves_after(self, version: Any) -> Iterator[Any]:
-        """Yield the consecutive registered versions after `version` that were split off by moves, such as transfers."""
+        """Yield the consecutive registered versions after `version` that a transfer or the like created (`moved`)."""
         while version := version.replaced_by.filter(status=Status.REGISTERED, moved=True).first():
             yield version
 
@@ -271,9 +276,10 @@ class Register(Timeline):
         return self.versions(version).filter(status=Status.REGISTERED).latest("valid_from")
 
     def last_before_end(self, request: Any, on: date, write: WriteContext) -> Any:
-        """Return the version that a request for abolition (廃止) ends on `on`.
+        """Return the entry's last version, which the `request` for its abolition (廃止) will end on `on`.
 
-        Moves that took effect on or after `on` while the request was pending are withdrawn first.
+        Versions that a transfer or the like created on or after `on`, while the request was pending, are withdrawn
+        first.
         """
         last = self.last(request)
         is_overtaken = last.moved and on <= last.valid_from and self.filed_on(request) < on <= timezone.localdate()
@@ -325,13 +331,16 @@ class Register(Timeline):
         return ""
 
     def follow_abolition(self, request: Any, actor: Actor) -> None:
-        """Draft the changes to this register's entries that the `request` to abolish an activity (廃止) calls for."""
+        """Draft the changes to this register's entries that go with a `request` to abolish an activity (廃止).
+
+        For example, a personal file that no other activity uses ends with it.
+        """
 
     def publish(self, version: Any, actor: Actor) -> None:
         """Update the public registers as the law requires today, after `version` was registered."""
 
     def unpublish(self, version: Any, write: WriteContext) -> None:
-        """Remove an entry that turns out never to have begun from the public registers."""
+        """Remove a register entry from the public registers, when it turns out never to have started."""
 
     def fill(self, version: Any, values: Mapping[str, Any], write: WriteContext) -> None:
         """Set the editable `values` and any derived fields on the version, and validate it without saving."""
@@ -340,12 +349,16 @@ class Register(Timeline):
         version.full_clean()
 
     def parts(self, version: Any) -> Any:
-        """Return the version's content that is stored in rows of another table, in a form that can be compared."""
+        """Return the version's content that is stored in another table, in a form that can be compared.
+
+        This is an activity's collecting forms (帳票), or the activities that use a personal file.
+        """
         raise NotImplementedError
 
     def set_parts(self, version: Any, parts: Any, write: WriteContext) -> None:
-        """Replace the version's rows in another table with `parts`, given in the form that the method
-        `parts` returns.
+        """Replace the version's rows in another table (an activity's forms, or a file's activities) with `parts`.
+
+        The argument has the form that the method `parts` returns.
         """
         raise NotImplementedError
 
@@ -361,7 +374,7 @@ class Register(Timeline):
         """Raise ValidationError if `on` is not acceptable as the corrected start date of `version`."""
 
     def follow_corrected_end(self, last: Version, ended: date, write: WriteContext) -> Version:
-        """Apply what the entry missed since `ended`, the date of an abolition that was wrong.
+        """Apply what an entry missed while it was wrongly recorded as abolished from `ended`, such as transfers.
 
         Return its last version.
         """
@@ -371,11 +384,13 @@ class Register(Timeline):
         """Validate the new start date `on` of `version`, or adjust the version for it without saving."""
 
     def before_new_end(self, last: Any, on: date, write: WriteContext) -> Any:
-        """Prepare the entry for an abolition (廃止) on the new date `on`, and return the version that will end then."""
+        """Prepare a register entry for ending (廃止) on the new date `on`, and return the version that
+        will end then.
+        """
         return last
 
     def reassign_reopened_change(self, change: Any, write: WriteContext) -> None:
-        """Assign a change whose registration was undone to the department that continues with it."""
+        """Choose the department that owns a submitted change to an entry again, after its registration was undone."""
 
     def realign(self, version: Any, since: date, write: WriteContext) -> None:
         """Give the entry's versions the right departments from `since` on, after their periods have changed."""

@@ -42,15 +42,15 @@ def action(version: RegisterVersion, step: str) -> str:
 
 
 def lead_of(version: RegisterVersion) -> RegisterVersion:
-    """Return the undecided activity version that `version` is filed with, or else `version` itself."""
+    """Return the pending activity version that a file's `version` is submitted with, or else `version` itself."""
     lead = getattr(version, "filed_with", None)
     return lead if lead is not None and lead.status in UNDECIDED else version
 
 
 def parts_of(version: RegisterVersion) -> list[Any]:
-    """Return the versions in the filing of `version`: the leading one, then the undecided files that are filed with it.
+    """Return the versions that go through approval together with `version`: the activity's, then its pending files'.
 
-    A file that was drafted later may be a step behind.
+    A file that is submitted alone gives only itself. A file that was drafted later may be a step behind.
     """
     lead = lead_of(version)
     companions = getattr(lead, "companions", None)
@@ -75,10 +75,10 @@ def page_of(version: RegisterVersion) -> str:
 
 
 def landing_url(version: RegisterVersion) -> str:
-    """Return the URL to show after a registration.
+    """Return the URL to show after an activity's or a file's version has been registered.
 
     If exactly one file was registered with the version, that is the file's page, which shows its publication. Otherwise
-    it is the page of the version's own entry.
+    it is the page of the version's own activity or file.
     """
     files = list(version.companions.filter(status=Status.REGISTERED)) if hasattr(version, "companions") else []
     return page_of(files[0] if len(files) == 1 else version)
@@ -86,7 +86,7 @@ def landing_url(version: RegisterVersion) -> str:
 
 @transaction.atomic
 def submit[Version: RegisterVersion](version: Version, *, actor: Actor, to: Status = Status.SUBMITTED) -> Version:
-    """Submit the filing's drafts (提出), setting their status to `to`.
+    """Submit (提出) the draft of an activity or file and the drafts that belong with it, setting their status to `to`.
 
     Raises NotPermitted, or DomainError if a field that is required today is empty.
     """
@@ -101,10 +101,10 @@ def submit[Version: RegisterVersion](version: Version, *, actor: Actor, to: Stat
 
 
 def goes_to_head(actor: Actor, *, has_records: bool = False) -> bool:
-    """Return whether the actor's filing needs the department head's approval.
+    """Return whether an activity or file that the actor submits needs the department head's approval.
 
-    It does if it includes records (記録票), or if the municipality has chosen so. An officer who works alone cites a
-    paper approval (決裁) instead.
+    It does if records (記録票) are affected (`has_records`), or if the municipality has chosen so. An officer who works
+    alone cites a paper approval (決裁) instead.
     """
     is_needed = has_records or municipality.last_read().head_approves_filings
     return is_needed and isinstance(actor, User) and not works_alone(actor)
@@ -112,9 +112,9 @@ def goes_to_head(actor: Actor, *, has_records: bool = False) -> bool:
 
 @transaction.atomic
 def hand_on[Version: RegisterVersion](version: Version, *, actor: Actor) -> Version:
-    """Submit the filing to the department head if that approval is needed, or else to the office.
+    """Submit a draft activity or file to the department head if that approval is needed, or else to the office.
 
-    If the actor may approve it, it is approved at once.
+    The drafts that belong with it go too. If the actor may approve it, it is approved at once.
     """
     to_head = goes_to_head(actor, has_records=bool(records_ending_with(lead_of(version))))
     version = submit(version, actor=actor, to=Status.AWAITING_HEAD if to_head else Status.SUBMITTED)
@@ -125,9 +125,9 @@ def hand_on[Version: RegisterVersion](version: Version, *, actor: Actor) -> Vers
 def approve[Version: RegisterVersion](
     version: Version, *, actor: Actor, on_paper: PaperApproval | None = None
 ) -> Version:
-    """Record the department head's approval (課長承認), which submits the filing to the office.
+    """Record the department head's approval (課長承認) of an activity or file, and of those submitted with it.
 
-    Raises NotPermitted or PaperApprovalMissing.
+    This submits them to the privacy office. Raises NotPermitted or PaperApprovalMissing.
     """
     version, parts = _locked(version, actor, "approve")
     note = paper_approval_reason(actor, action(version, "approve"), version, on_paper)
@@ -146,9 +146,10 @@ def _keep_comments(version: RegisterVersion, write: WriteContext) -> None:
 
 @transaction.atomic
 def send_back[Version: RegisterVersion](version: Version, *, reason: str, actor: Actor) -> Version:
-    """Return the filing to its department (差戻し), making its parts drafts again. The head or the office does this.
+    """Send a submitted activity or file, and those submitted with it, back to the department as drafts (差戻し).
 
-    The parts are not validated, because invalid data may be the very reason for the return.
+    The department head or the privacy office does this. They are not validated, because invalid data may be the very
+    reason for the return.
     """
     version, parts = _locked(version, actor, "send_back")
     for part in (one for one in parts if one.status != Status.DRAFT):
@@ -160,7 +161,10 @@ def send_back[Version: RegisterVersion](version: Version, *, reason: str, actor:
 
 
 def withdrawn_with(version: RegisterVersion, parts: list[Any]) -> list[Any]:
-    """Return the `parts` that withdrawing `version` ends: all of them, or only `version` if it is a file's draft."""
+    """Return which of `parts`, the versions submitted together, are withdrawn along with `version`.
+
+    That is all of them, or only `version` if it is the draft of an accompanying file.
+    """
     return [file for file in parts[1:] if file == version and file.status == Status.DRAFT] or parts
 
 
@@ -177,10 +181,10 @@ def withdraw[Version: RegisterVersion](version: Version, *, reason: str, actor: 
 def register[Version: RegisterVersion](
     version: Version, *, on: date, actor: Actor, publish: bool = False, **options: Any
 ) -> Version:
-    """Register the submitted filing (登録), effective from `on`.
+    """Register (登録) a submitted activity with its files, or a file alone, effective from `on`.
 
-    `options` go to the service that registers the leading version. With `publish`, the public registers are also
-    updated as is due today.
+    `options` go to the service that registers the activity or the lone file. With `publish`, the public registers are
+    also updated as is due today.
     """
     version, parts = _locked(version, actor, "register")
     if parts[0].status != Status.SUBMITTED:
@@ -197,9 +201,9 @@ def register[Version: RegisterVersion](
 
 
 def own_start(file: RegisterVersion, lead: RegisterVersion) -> date | None:
-    """Return a new file's own start date if that is after both its filing date and the date that its activity asks for.
+    """Return a new file's requested start date if it is after both its submission and its activity's requested start.
 
-    Otherwise return None.
+    Otherwise return None. `lead` is the activity version that the file is submitted with.
     """
     register = register_of(file)
     day = register.wanted_day(file)
@@ -209,9 +213,9 @@ def own_start(file: RegisterVersion, lead: RegisterVersion) -> date | None:
 
 
 def register_companions(lead: RegisterVersion, *, on: date, **arguments: Any) -> None:
-    """Register the submitted files of an activity that has just been registered.
+    """Register the personal data files submitted with an activity version that has just been registered.
 
-    An unsubmitted file continues alone.
+    A file that is not submitted yet goes through approval on its own.
     """
     for part in parts_of(lead)[1:]:
         if part.status == Status.SUBMITTED:
@@ -222,9 +226,9 @@ def register_companions(lead: RegisterVersion, *, on: date, **arguments: Any) ->
 def complete[Version: RegisterVersion](
     version: Version, *, on: date, actor: Actor, on_paper: PaperApproval | None, **options: Any
 ) -> Version:
-    """Take the filing through all remaining steps, up to its registration, for an officer who works alone.
+    """Submit, approve and register an activity or file in one go, for an officer who works alone.
 
-    Raises PaperApprovalMissing, and whatever each step raises.
+    Steps already taken are skipped. Raises PaperApprovalMissing, and whatever each step raises.
     """
     for status, step in ((Status.DRAFT, hand_on), (Status.AWAITING_HEAD, partial(approve, on_paper=on_paper))):
         version.refresh_from_db()
@@ -234,9 +238,10 @@ def complete[Version: RegisterVersion](
 
 
 def _locked[Version: RegisterVersion](version: Version, actor: Actor, step: str) -> tuple[Version, list[Any]]:
-    """Lock the filing, its leading version first, and return `version` and the undecided parts, reloaded.
+    """Lock the activity and files that go through approval with `version`, the activity first.
 
-    Raises NotPermitted unless the actor may take `step` on `version`.
+    Return `version` and the list of those that are still pending, all reloaded. Raises NotPermitted unless the actor
+    may take `step` on `version`.
     """
     found = parts_of(type(version)._default_manager.get(pk=version.pk))
     for part in found:
@@ -248,8 +253,8 @@ def _locked[Version: RegisterVersion](version: Version, actor: Actor, step: str)
 
 
 def _permitted_parts(actor: Actor, step: str, parts: list[Any], version: RegisterVersion) -> list[Any]:
-    """Return `version` and the other `parts` on which the actor may take `step`.
+    """Return `version` and those of `parts`, the versions submitted together, on which the actor may take `step`.
 
-    That leaves out parts in another state, and those that a transfer has left with another department.
+    That leaves out versions in another state, and those that a transfer has left with another department.
     """
     return [part for part in parts if part == version or rules.may_on(actor, action(part, step), part)]

@@ -40,7 +40,7 @@ _SOURCES: dict[str, list[Source]] = defaultdict(list)
 
 
 def register(action: str, source: Source) -> None:
-    """Register `source`, a function from a version to further effects of the undo `action`.
+    """Register `source`, a function that returns the side effects and obstacles of the undo `action` for a version.
 
     Call it in `AppConfig.ready`.
     """
@@ -49,7 +49,9 @@ def register(action: str, source: Source) -> None:
 
 
 def of(action: str, version: Any) -> list[Effect]:
-    """Return the effects that all registered sources add to the undo `action` of `version`."""
+    """Return the side effects and obstacles that the apps have registered for running the undo `action`
+    on `version`.
+    """
     return [effect for source in _SOURCES[action] for effect in source(version)]
 
 

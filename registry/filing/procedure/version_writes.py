@@ -45,7 +45,7 @@ def empty_fields(version: Any, names: Iterable[str]) -> list[str]:
 
 
 def end_columns(version: Any) -> tuple[dict[str, Any], dict[str, Any]]:
-    """Return two dicts of the columns that record the version's end: their current values, and their values for no end.
+    """Return two dicts of the fields that say when the version ends: their current values, and blank values.
 
     A file's abolition (廃止) is stored on the file, so its versions have only `valid_to`.
     """
@@ -58,7 +58,7 @@ def end_columns(version: Any) -> tuple[dict[str, Any], dict[str, Any]]:
 def replace_version(version: Any, heir: Any, write: WriteContext, status: Status = Status.WITHDRAWN) -> None:
     """Take `version` out of force as if it had never applied, give it `status`, and let `heir` cover its period.
 
-    If `heir` is the previous version, it is extended. Any other `heir` takes over the version's whole place.
+    If `heir` is the previous version, it is extended. Any other `heir` takes over the version's dates and predecessor.
     """
     place, blank = end_columns(version)
     if heir != version.replaces:
@@ -91,8 +91,7 @@ def close_request[Row: TrackedModel](request: Row, write: WriteContext, on_paper
 
 
 def with_paper_approval(version: TrackedModel, write: WriteContext, on_paper: PaperApproval | None) -> WriteContext:
-    """Return `write`, with the paper approval (決裁) added to its reason if a sole officer acts on their own
-    submission.
+    """Return `write`, citing the paper approval (決裁) in its reason if the actor works alone and submitted `version`.
 
     Nobody else checks such a submission. Raises PaperApprovalMissing if the approval is needed and not given.
     """
@@ -105,6 +104,6 @@ def with_paper_approval(version: TrackedModel, write: WriteContext, on_paper: Pa
 
 
 def is_second_click(draft: Any, version: Any, *, actor: Actor, action: str, reason: str) -> bool:
-    """Whether `draft` is the change of `version` that the same user began for the same reason."""
+    """Return whether the same user already began `draft` from `version` for the same reason, as in a double click."""
     started = draft.history.filter(action=action, history_user_id=actor.pk, history_change_reason=reason.strip())
     return bool(draft.status == Status.DRAFT and draft.replaces_id == version.pk and started.exists())

@@ -34,8 +34,9 @@ class RemaindersMixin(ServiceFormView):
         return Scope([self.object])
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        """Add to the context the later writes that the undo leaves, without the rows that the page's
-        `effects` restore.
+        """Add to the context the later edits that this undo will not reverse, as `remainders`.
+
+        Rows that the undo does restore, according to the context's `effects`, are left out.
         """
         context = super().get_context_data(**kwargs)
         restored = [row for effect in context.get("effects") or () for row in effect.rows]
@@ -50,8 +51,9 @@ def links_to(versions: list[Any]) -> list[tuple[str, str]]:
 
 
 def registered_message(version: Any, message: str) -> str:
-    """Return the success `message` of a registration, with an explanation added if the next page is that
-    of its file.
+    """Return the success `message` for registering an activity, explaining the next page if that is not its own.
+
+    The next page is then that of the personal information file that was registered with it.
     """
     if version.ends_on or transitions.landing_url(version) == transitions.page_of(version):
         return message
@@ -59,16 +61,20 @@ def registered_message(version: Any, message: str) -> str:
 
 
 def handed_on_message(user: User, version: Any) -> str:
-    """Return the message that says whether the filing went to the head or to the office; "" for a sole officer."""
+    """Return the success message that says whether a submission went to the department head or the privacy office.
+
+    If it went to the office and the user is its only officer, return "".
+    """
     if version.status == Status.AWAITING_HEAD:
         return "課長に承認を依頼しました。"
     return "" if works_alone(user) else localize("情報公開課へ提出しました。")
 
 
 class VersionStep(ServiceFormView):
-    """Base view for a step on a version, with the version's content beside the form.
+    """Base view for an action on a version of an activity's or a personal information file's register entry.
 
-    `step_urls` supplies the register's queryset, template and `read_lines`.
+    The version's content is shown beside the form. `step_urls` supplies the register's queryset, template and
+    `read_lines`.
     """
 
     context_object_name = "version"
@@ -117,7 +123,9 @@ class RequestAbolitionView(AbolishView):
         return handed_on_message(self.user, result)
 
     def get_next_url(self, result: Any) -> Any:
-        """Return the URL of the registration page if the user may register the request, or else of the entry's page."""
+        """Return the page for accepting the abolition request if the user may do so, or else the
+        register entry's page.
+        """
         its = transitions.register_of(result)
         return its.url(result, its.register if rules.may_on(self.user, its.register, result) else "")
 
@@ -185,7 +193,10 @@ class UndoAbolitionView(RemaindersMixin, VersionStep):
 
 
 def step_urls(register: Register, **options: object) -> list[URLPattern]:
-    """Return the URL patterns of the steps that both registers have. `options` are attributes of `VersionStep`."""
+    """Return the URL patterns for withdrawing, undoing and correcting an activity's or a file's registration.
+
+    `options` are attributes of `VersionStep`.
+    """
     steps = [
         ("withdraw", WithdrawView, register.withdraw),
         ("undo-withdrawal", UndoWithdrawalView, register.undo_withdrawal),

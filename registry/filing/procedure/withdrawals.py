@@ -22,9 +22,10 @@ _FILE_AGAIN_HINT = "必要な場合は、改めて起案してください。"
 
 @transaction.atomic
 def undo_withdrawal(version: Version, *, reason: str, actor: Actor) -> Version:
-    """Restore the withdrawn version, and the parts withdrawn with it, to their status before the withdrawal.
+    """Undo the withdrawal of an activity's or file's version, and of the versions withdrawn together with it.
 
-    Raises UndoBlocked if the entry has changed since, or if it is not for the actor's side to undo.
+    Each gets its previous status back. Raises UndoBlocked if the activity or file has changed since, or if the undoing
+    is up to the department and the actor is the privacy office, or the reverse.
     """
     register = transitions.register_of(version)
     write = WriteContext(actor, register.undo_withdrawal, reason)
@@ -42,7 +43,7 @@ def undo_withdrawal(version: Version, *, reason: str, actor: Actor) -> Version:
 
 
 def _withdrawn_with(lead: Any) -> list[Any]:
-    """Return `lead` and those of its withdrawn files that were not withdrawn before it."""
+    """Return the version `lead` and the files submitted with it that were withdrawn at the same time or later."""
     files = lead.companions.filter(status=Status.WITHDRAWN).order_by("pk") if hasattr(lead, "companions") else []
     return [lead, *(one for one in files if one.history.latest().history_date >= lead.history.latest().history_date)]
 
@@ -63,9 +64,9 @@ def _revive(register: Register, version: Any, write: WriteContext) -> None:
 
 
 def _wrong_actor_error(register: Register, version: Any, status: str, withdrawer: int | None, actor: Actor) -> str:
-    """Return an error message if the withdrawal is for the other side to undo, or else "".
+    """Return an error message if `actor` is not the one who may undo this withdrawal, or else "".
 
-    The office may not restore a department's draft, nor a department what the office withdrew.
+    The privacy office may not restore a department's draft, nor a department what the office withdrew.
     """
     if not isinstance(actor, User):
         return ""

@@ -19,9 +19,9 @@ def write_comment(comment: Comment, *, text: str, actor: Actor, action: str, **a
 
 
 def end_review(comments: Iterable[Comment], write: WriteContext, *, is_returned: bool) -> list[Comment]:
-    """Release the comments of this review to the department, and return them.
+    """Release a reviewer's new comments on a submission to the department, and return them.
 
-    They require an answer only if the filing is returned; otherwise they are kept for reference.
+    They require an answer only if the submission is sent back (`is_returned`); otherwise they are kept for reference.
     """
     state = CommentState.OPEN if is_returned else CommentState.KEPT
     fresh = [comment for comment in comments if comment.state == CommentState.UNDER_REVIEW and comment.text]
@@ -31,9 +31,9 @@ def end_review(comments: Iterable[Comment], write: WriteContext, *, is_returned:
 
 
 def notify_of_comments(comments: Sequence[Comment], department: Department, name: str, url: str, actor: Actor) -> None:
-    """Send the department a notice that quotes the comments on a filing that was not returned.
+    """Notify a department of the reviewer's comments on a submission that was not sent back, quoting them.
 
-    No task would lead the department to them.
+    No to-do would lead the department to them.
     """
     if comments:
         typed = "\n".join(f"{comment.place}：{comment.text}" for comment in comments)

@@ -52,9 +52,9 @@ class EntrySheet:
 
 
 def note_earlier(lines: Sequence[SheetLine], label: str, texts: Mapping[str, str]) -> None:
-    """Add each changed line's previous text from `texts` to its `earlier` list, under `label`.
+    """Attach to each changed line of a displayed official form its previous text from `texts`, under `label`.
 
-    Change marks alone do not show text that was deleted.
+    The text goes in the line's `earlier` list. Highlighting changes alone would not show text that was deleted.
     """
     for line in lines:
         is_own_day = line.key == "changed_on" and label == BEFORE  # every change has its own date

@@ -61,7 +61,7 @@ class Level(StrEnum):
 
 @dataclass(frozen=True)
 class FindingSpot:
-    """A finding's message at one field of a sheet, with the URL where the department can fix it."""
+    """An automatic check's message at one field of a form under review, with the URL where it can be fixed."""
 
     tab: str
     field: str
@@ -85,9 +85,9 @@ class Finding:
 
 @dataclass(frozen=True)
 class Sentence:
-    """One line of a cell's text.
+    """One line of the text in a cell of an official form shown on screen.
 
-    If a choice generated it, `url` leads to that choice's question; otherwise it is empty.
+    If it was generated from a multiple-choice answer, `url` leads to that question; otherwise it is empty.
     """
 
     html: str
@@ -97,9 +97,9 @@ class Sentence:
 
 @dataclass(frozen=True)
 class InlineField:
-    """A text field that lets the user fix a commented cell in place on the sheet.
+    """A text field for fixing, in place, a cell of an on-screen form that a reviewer has commented on.
 
-    `template` renders, from `asked`, the other sheets that the answer also updates.
+    `template` is rendered with `asked` to list the other forms that the edit also updates.
     """
 
     field: BoundField
@@ -109,9 +109,10 @@ class InlineField:
 
 @dataclass(eq=False)
 class SheetLine:
-    """One cell or unprinted answer of an on-screen sheet, with its comments and findings.
+    """One cell of an official form shown on screen, or an answer that it does not print, with its review remarks.
 
-    An answer that is not printed has no `cell`, and a cell that is filled in automatically has no `url`.
+    The remarks are reviewers' comments and the findings of automatic checks. An answer that is not printed has no
+    `cell`, and a cell that is filled in automatically has no `url`.
 
     key      identifies the line on the page, and in a new comment
     names    the other names by which a comment or a finding can refer to it

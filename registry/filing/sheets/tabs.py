@@ -8,12 +8,13 @@ from registry.filing.sheets.lines import Finding, InlineField, PlacedComment, Sh
 
 
 class FilingSheet:
-    """Base class for one tab of a filing's page. A register's subclass supplies `read` and the attributes.
+    """Base class for one tab of the page on which a department's submission is reviewed.
 
-    Lines are loaded only for the tab that is shown.
+    The tab shows an official form or a meeting paper line by line, and loads its lines only when it is shown. Each
+    register's subclass supplies `read` and the attributes.
 
-    sheet    None for a meeting paper, and where no layout is in force; `refusal` then has the error message
-    heading  the heading above the answers that the sheet does not print
+    sheet    the form's cells; None for a meeting paper, and if no layout is in force (`refusal` has the error)
+    heading  the heading above the answers that the form does not print
     """
 
     tab = ""

@@ -19,7 +19,7 @@ from registry.filing.sheets.overwrite_check import OtherVersion
 
 
 class CellQuestion[Version](Protocol):
-    """The question of one cell, with the form in which it is answered. Each register has its own class."""
+    """The interface for editing one cell of a register entry's official form. Each register implements it."""
 
     @property
     def form(self) -> BaseForm: ...
@@ -37,7 +37,7 @@ class CellQuestion[Version](Protocol):
     def is_valid(self) -> bool: ...
 
     def differences_from(self, version: Version) -> list[Difference]:
-        """Return the fields in which the valid answer differs from `version`."""
+        """Return the fields in which the validated input for this cell differs from the entry's stored `version`."""
 
 
 class CellView[Version: VersionModel](ServiceFormView):
@@ -47,11 +47,11 @@ class CellView[Version: VersionModel](ServiceFormView):
     question: CellQuestion[Version]
 
     def get_question(self) -> CellQuestion[Version]:
-        """Build the cell's question, with its form bound to the posted data."""
+        """Build the object that holds the form for editing the chosen cell, bound to the posted data."""
         raise NotImplementedError
 
     def has_question(self) -> bool:
-        """Return whether the request names a cell whose question can be shown now."""
+        """Return whether the HTTP request names a cell of the official form whose edit form can be shown now."""
         return True
 
     def respond_without_question(self) -> HttpResponse:
@@ -85,18 +85,20 @@ class CellView[Version: VersionModel](ServiceFormView):
 
 
 class ChangeView[Version: VersionModel](CellView[Version]):
-    """Base view that starts a change (変更する) of an entry in force.
+    """Base view that starts a change (変更する) of a register entry that is in force.
 
-    It shows the sheet for choosing a cell, and then that cell's question with the date and the reason of the change.
-    The service raises OtherVersion if the cell has other text on that date. The page then shows that text beside the
-    user's input, and its form posts to that version.
+    It shows the entry's official form for picking a cell, and then that cell's inputs with the date and the reason of
+    the change. The service raises OtherVersion if the cell has other text in the version in force on that date. The
+    page then shows that text beside the user's input, and its form posts to that version.
     """
 
     sheet_template_name: str
     other_version: Version | None = None
 
     def sheet_context(self) -> dict[str, builtins.object]:
-        """Return the context of the page on which a cell is chosen."""
+        """Return the context of the page that shows the entry's official form, where the user picks a
+        cell to change.
+        """
         raise NotImplementedError
 
     def respond_without_question(self) -> HttpResponse:

@@ -15,9 +15,9 @@ from registry.filing.timeline import merge_notes
 
 
 class FilingView(ServiceFormView):
-    """Base view for a step of a whole filing, which shows its sheets with the tab `?sheet=` open.
+    """Base view for a workflow step on the forms that a department submits together. It shows each form in a tab.
 
-    Its template extends registry/cells/filing.html.
+    `?sheet=` selects the open tab. The template extends registry/cells/filing.html.
     """
 
     def get_versions(self) -> Sequence[VersionModel]:
@@ -46,11 +46,11 @@ class HandOnView(FilingView):
     open_comments_message: str
 
     def get_return_reason(self) -> str:
-        """Return why the filing was returned, without what only repeats the comments."""
+        """Return why a reviewer sent the submission back, without text that only repeats or points to the comments."""
         raise NotImplementedError
 
     def get_unsaved_text(self) -> UnsavedText | None:
-        """Return what the user left unsaved in an editor of an earlier release."""
+        """Return the input that the user left unsaved in an editor of an earlier software version, or None."""
         raise NotImplementedError
 
     def has_open_comments(self) -> bool:

@@ -8,9 +8,10 @@ from registry.filing.sheets.forms import ReplyForm
 
 
 class ReplyView(ServiceFormView):
-    """Base view that saves a reply to a reviewer's comment by calling `service(row, comment=key, reply=…)`.
+    """Base view that saves a department's reply to a reviewer's comment on its filing.
 
-    The form is on the sheet, so this page is seen only after an error.
+    It calls `service(row, comment=key, reply=…)`. The reply is typed on the page that shows the comment, so this view's
+    own page is seen only after an error.
     """
 
     form_class = ReplyForm
@@ -22,7 +23,7 @@ class ReplyView(ServiceFormView):
         raise NotImplementedError
 
     def get_comment(self) -> Comment | None:
-        """Return the comment, or None if the department has not received one with that key."""
+        """Return the reviewer's comment that is being replied to, or None if the department has not received it."""
         raise NotImplementedError
 
     def get_explanation(self) -> str:

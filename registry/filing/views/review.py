@@ -129,8 +129,9 @@ class ReviewView(FilingView):
         return form
 
     def validate(self, form: BaseForm) -> bool:
-        """Validate the step's form, and reject an unsaved comment or a reason for a return, which the step would
-        discard.
+        """Validate the form that approves, accepts or registers the filing.
+
+        An unsaved comment or a reason for returning the filing is an error, because it would be discarded.
         """
         review = self.review_form
         if self.entered_comment_text != self.saved_text:
@@ -230,7 +231,7 @@ class ReviewView(FilingView):
 def review_view(
     rows: QuerySet, *, of_head: Callable[..., HttpResponseBase], of_office: Callable[..., HttpResponseBase]
 ) -> Callable[..., HttpResponseBase]:
-    """Return the view of `review_route`, which is the head's or the office's page, by the state of the filing."""
+    """Return a view that calls `of_head` while a filing awaits the department head's approval, else `of_office`."""
 
     def view(request: HttpRequest, pk: int) -> HttpResponseBase:
         is_with_head = rows.filter(pk=pk, status=FilingStatus.AWAITING_HEAD).exists()

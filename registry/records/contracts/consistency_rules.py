@@ -31,8 +31,9 @@ from registry.records.sheets.kinds import OUTSOURCING, PROVISION
 
 
 class CertificatesWithoutEnd(RecordRule):
-    """A rule that finds certificates of data return or disposal (返還・廃棄の証明書) entered for an end that was later
-    undone.
+    """A rule that finds contracts whose termination was undone but that still have a data return certificate.
+
+    That is the certificate that the contractor has returned or destroyed the data (返還・廃棄の証明書).
     """
 
     code, label, audited_in, is_supervision = "undone-end", "終了の取消し", "outsourcings", True
@@ -64,8 +65,9 @@ class CertificatesWithoutEnd(RecordRule):
 
 
 class UnmetChecks(RecordRule):
-    """A rule that finds outsourcings whose contractor failed a check (否), with no different result in a
-    later entry.
+    """A rule that finds outsourcing contracts whose contractor failed (否) an item of a supervision check.
+
+    An item counts until a later supervision entry gives it a different result.
     """
 
     code, label, audited_in, is_supervision = "unmet-checks", "改善が未確認", "outsourcings", True

@@ -38,9 +38,9 @@ def unmet_checks(versions: Sequence[OutsourcingVersion]) -> dict[int, dict[str, 
 
 
 def check_items(day: date, stored: Iterable[Mapping[str, str]] = ()) -> dict[str, list[str]]:
-    """Return the checklist items in force on `day`, grouped by heading, in one query.
+    """Return the items for checking a contractor that are in force on `day`, grouped by heading, in one query.
 
-    Items of an entry's `stored` checks that are on neither checklist get a heading of their own.
+    Items in `stored`, the results saved earlier, that are on no current checklist get a heading of their own.
     """
     wordings = dict(SheetLayout.objects.as_of(day).filter(code__in=_LAYOUTS).values_list("code", "wording"))
     found = {

@@ -195,8 +195,9 @@ class LeftSubcontractors(RecordRule):
 
 
 class DemandedReturns(RecordRule):
-    """A rule that finds recently ended provisions whose recipient was required to return or destroy the data
-    (法第70条).
+    """A rule that finds recently ended data sharing (外部提供) whose recipient must return or destroy the data.
+
+    The municipality demanded that of the recipient under 法第70条.
     """
 
     code = "demanded-return"

@@ -54,7 +54,7 @@ class Inspection:
 
     @property
     def url(self) -> str:
-        """The URL of the outsourcing's supervision entries."""
+        """The URL of the page that logs the supervision of this contractor, including inspections."""
         return reverse("supervision", args=[OUTSOURCING, self.record])
 
     @property
@@ -131,7 +131,10 @@ class InspectionDays:
         return versions.filter(outsourcing=OuterRef("outsourcing")).exclude(pk__in=of_others)
 
     def _of_first_version(self, day: Expression) -> Subquery:
-        """Return a subquery that evaluates `day` on the company's first version, the only one that can be migrated."""
+        """Return a subquery that evaluates `day` on the outsourcing's first version with this contractor.
+
+        Only that version can have been imported from before this application.
+        """
         return Subquery(self._versions.order_by("valid_from", "pk").values(day=day)[:1], output_field=DateField())
 
 

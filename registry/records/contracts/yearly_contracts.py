@@ -222,7 +222,7 @@ def possible_successors(contracts: Collection[Contract]) -> dict[int, Outsourcin
 
 
 def under_way(department: Department, day: date) -> list[OutsourcingVersion]:
-    """Return the undecided changes and ends of the department's contracts that would otherwise be due for renewal."""
+    """Return the department's requests, still undecided, to change or end a contract that is due for renewal."""
     owned = OutsourcingVersion.objects.filter(OutsourcingVersion.owned_by(with_predecessors([department.pk], day=day)))
     rows = OutsourcingVersion.objects.filter(~is_held(), replaces__in=owned, valid_from=None, status__in=UNDECIDED)
     rows = rows.exclude(replaces__contract_renewal=Renewal.NONE).select_related("proposal", "replaces__proposal")
@@ -250,9 +250,10 @@ def marked_lines(batch: RenewalBatch) -> list[RenewalLine]:
 
 
 def with_drafts(rows: Iterable[RenewalLine]) -> list[RenewalLine]:
-    """Return the lines as a list, with `draft` set on each line marked as a change (変更).
+    """Return the renewal batch's lines (one per contract), with `draft` set on those to be renewed with changes.
 
-    Such a line takes its term and contract number from the draft, which is where they are stored once it exists.
+    `draft` is the contract's draft new version. Such a line takes its term and contract number from the draft, which is
+    where they are stored once it exists.
     """
     lines = list(rows)
     changes = {(line.proposal_id, line.record_id): line for line in lines if line.choice == RenewalChoice.CHANGE}
@@ -287,7 +288,7 @@ def approval_in_batch(proposal: Proposal) -> list[Line]:
 
 
 def entered_changes(line: RenewalLine) -> list[ChangedFact]:
-    """Return the changes, other than the new term, on all sheets of the renewal line's draft proposal."""
+    """Return what the user changed, apart from the new term, in the draft proposal for one contract's renewal."""
     sheets = line.draft.proposal.records() if line.draft else []
     return [change for sheet in sheets for change in _entered_on(sheet, line)]
 
@@ -305,7 +306,10 @@ def _entered_on(sheet: RecordVersion, line: RenewalLine) -> list[ChangedFact]:
 
 
 def ineffective_line_reasons(lines: Collection[RenewalLine]) -> dict[int, str]:
-    """Return a dict from line pk to the reason why the sheet created by its approval will never take effect."""
+    """Return a dict from renewal line pk to why the contract's approved new version will never take effect.
+
+    It was either cancelled, or the contract ended first. Other lines are omitted.
+    """
     filed = {(line.proposal_id, line.record.outsourcing_id): line.pk for line in lines if line.proposal_id}
     in_its_place = OutsourcingVersion.objects.filter(
         outsourcing=OuterRef("outsourcing"), valid_from=OuterRef("valid_from"), is_superseded=False
@@ -322,9 +326,10 @@ def ineffective_line_reasons(lines: Collection[RenewalLine]) -> dict[int, str]:
 
 
 def set_exclusions(lines: Collection[RenewalLine], department: Department, day: date) -> None:
-    """Set each line's `exclusion` to the reason why it cannot be approved for `department`, or to "". Does not save.
+    """Set `exclusion` on each contract's renewal line: why `department` cannot renew it, or "". Does not save.
 
-    A line also loses its linkage if that was filed separately meanwhile, or its sheet was removed from the draft.
+    A line also loses its paired system-linkage record (電算結合) if that was filed separately meanwhile, or was removed
+    from the line's draft proposal.
     """
     linkages = linkages_of({line.record: line.last_day for line in lines if line.linkage_id}).offered
     last_days = {one.record.pk: one.last_day for one in contracts_of(department, day)}
@@ -344,9 +349,9 @@ def set_exclusions(lines: Collection[RenewalLine], department: Department, day: 
 
 
 def coming_changes(starts: Mapping[OutsourcingVersion, date], day: date) -> dict[int, list[ChangedFact]]:
-    """Return a dict from record pk to the facts that would differ on the record's next sheet.
+    """Return a dict from outsourcing record pk to the copied values, such as names, that a renewal would update.
 
-    `starts` gives the first day of each next sheet. Records with no outdated facts are omitted.
+    `starts` gives the first day of each record's next version. Records with no outdated values are omitted.
     """
     sheets = [copy(record) for record in starts]
     for sheet, (record, first) in zip(sheets, starts.items(), strict=True):
@@ -357,9 +362,10 @@ def coming_changes(starts: Mapping[OutsourcingVersion, date], day: date) -> dict
 
 
 def changes_of(lines: Iterable[RenewalLine], day: date) -> dict[int, list[ChangedFact]]:
-    """Return a dict from record pk to the changes that approving its renewal line would make.
+    """Return a dict from outsourcing record pk to the changes that approving the contract's renewal would make.
 
-    These are the updated facts for a line without a draft, and the entered changes for a line with one.
+    These are the user's edits if the line has a draft version, and otherwise the automatic updates from
+    `coming_changes`.
     """
     going_on = [line for line in lines if line.choice != RenewalChoice.END and not line.exclusion]
     found = coming_changes({line.record: line.starts_on for line in going_on if line.starts_on and not line.draft}, day)
@@ -385,9 +391,9 @@ def line_version_token(line: RenewalLine, changes: Mapping[int, list[ChangedFact
 def batch_version_token(
     batch: RenewalBatch, lines: Collection[RenewalLine], changes: Mapping[int, list[ChangedFact]] | None = None
 ) -> str:
-    """Return a token for the batch as the department head sees it, by which a stale approval page is detected.
+    """Return a token for a batch of contract renewals as the department head sees it, to detect a stale page.
 
-    It covers the batch's `lock`, which lines are excluded, and their `changes_of`.
+    It covers the batch's `lock`, which contracts are excluded, and what approval would change (`changes_of`).
     """
     changes = changes_of(lines, timezone.localdate()) if changes is None else changes
     return "-".join([str(batch.lock), *filter(None, (line_version_token(line, changes) for line in lines))])

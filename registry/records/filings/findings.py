@@ -12,9 +12,10 @@ _MISSING = "F1"  # not marked on the sheet, where an empty cell already shows it
 
 
 def findings_of(checks: Checks, parts: Sequence[RecordVersion | Paper]) -> list[Finding]:
-    """Return the proposal's check results and newly unconfirmed answers as findings.
+    """Return one list of Findings for a proposal: its automatic checks' results, and answers left as "unconfirmed".
 
-    `parts` are the sheets and papers in tab order.
+    Answers that were already unconfirmed (未確認) before this change are omitted. `parts` are the proposal's records
+    and papers in tab order.
     """
     found = [_finding(result, checks, parts) for result in checks.found]
     return found + [Finding(answer.label, "", Level.UNCONFIRMED, url=answer.url) for answer in checks.newly_unconfirmed]

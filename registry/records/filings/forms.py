@@ -37,9 +37,9 @@ _FROM_THIS_DAY = "この日から、変更後の内容になります。"
 
 
 def _is_coming_start(record: RecordVersion) -> bool:
-    """Return whether the version takes effect in the future, on the start date written on its sheet.
+    """Return whether a record's version comes into force in the future, on the start date written on its form.
 
-    A change from a later day would not postpone that start: the record would still be in force from this date.
+    Filing a change with a later date would not postpone that start: the record would still be in force from this date.
     """
     if record.valid_from is None or record.valid_from <= timezone.localdate():
         return False
@@ -48,10 +48,10 @@ def _is_coming_start(record: RecordVersion) -> bool:
 
 
 class CellForm:
-    """The form for the questions behind one edit link of a sheet (a `Topic`).
+    """The form that edits one cell of a record's (記録票) official form; `topic` lists the questions to ask.
 
-    If the data items change, it asks again about sensitive information (要配慮個人情報) and My Number data
-    (特定個人情報).
+    If the cell lists the personal data items, it also asks again about sensitive information (要配慮個人情報) and My
+    Number data (特定個人情報).
     """
 
     def __init__(
@@ -144,9 +144,9 @@ class CellForm:
 
 
 class ChangeForm(CellForm):
-    """The form that starts a change to an accepted record: one cell's questions, the effective date and the reason.
+    """The form that starts a change to an accepted record (記録票): one cell's inputs, the effective date, the reason.
 
-    In the period's cell, the period's first day serves as the effective date.
+    If that cell is the record's period, the first day entered there serves as the effective date.
     """
 
     def __init__(self, data: QueryDict | None, record: RecordVersion, topic: Topic, day: date | None) -> None:
@@ -166,8 +166,8 @@ class ChangeForm(CellForm):
         fields["reason"] = textarea_field("変更の理由", rows=2)
 
     def _ask_day_in_period(self, day: date | None) -> None:
-        """Relabel the period's start fields so that they ask for the change's effective date, with `day` as the
-        default.
+        """Relabel the start fields of a record's period so that they ask when the change takes effect, by default
+        `day`.
 
         Does nothing if the record's start is still in the future, so that the start stays in its field.
         """
@@ -201,9 +201,9 @@ class ChangeForm(CellForm):
 
     @property
     def values(self) -> dict[str, object]:
-        """The values that the clerk changed, plus the period and data categories if the form has them.
+        """The values that the clerk changed, plus the period and the sensitive and My Number data answers if asked.
 
-        All other values come from the version in force on the effective date.
+        All other values of the changed record come from the version in force on the effective date.
         """
         said = [*CATEGORIES, *_FIRST_DAYS, "period_to"]
         return self.changed_values | {name: value for name, value in self.page.values.items() if name in said}

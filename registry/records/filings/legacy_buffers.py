@@ -14,10 +14,10 @@ from registry.records.sheets.kinds import kind_of
 
 
 def unsaved_text(user: User, record: RecordVersion) -> legacy_buffers.UnsavedText | None:
-    """Return the unsaved text that `user` entered for the record in the old editor, or None if there is no buffer.
+    """Return the unsaved text that `user` left for the record in release 1.0.0's editor, or None if none is stored.
 
-    Fields that match the stored sheet are omitted. In 1.0.0 the editor always opened on the sheet's buffer,
-    and a script autosaved further input separately.
+    Fields that match the saved record are omitted. That editor kept one temporary copy of the form, and a script
+    autosaved further input separately, so both are read.
     """
     buffer = buffering.find(user, record)
     if buffer is None:

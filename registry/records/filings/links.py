@@ -13,7 +13,8 @@ def sheet_url(record: RecordVersion) -> str:
 
 
 def question_url(record: RecordVersion, **query: str) -> str:
-    """Return the URL for editing the record's questions that `query` selects (see `question_groups.find_topic`).
+    """Return the URL of the form for the record's (記録票) fields that `query` selects (see
+    `question_groups.find_topic`).
 
     For an accepted record, that page starts a change (変更).
     """

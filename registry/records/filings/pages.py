@@ -18,7 +18,7 @@ from registry.records.states import Status
 
 
 def filing_of(checks: Checks, comments: Sequence[ReviewComment], submission: Sequence[Line], tab: str) -> Filing:
-    """Build the Filing that displays a proposal, with its tabs, comments and findings.
+    """Build the data for a proposal's review page: a tab for each record and paper, with comments and check findings.
 
     The tabs are editable while the proposal is a draft. In any other state they are open for a reviewer's comments.
     """
@@ -47,7 +47,7 @@ def filing_of(checks: Checks, comments: Sequence[ReviewComment], submission: Seq
 
 
 def _return_actions(proposal: Proposal) -> list[str]:
-    """Return the audit trail actions that count as returning the proposal, for its current reviewer.
+    """Return the audit trail actions that count as sending the proposal back, from its current reviewer's viewpoint.
 
     Once it is submitted, a return by the department head is left out, because the office never saw that state.
     """

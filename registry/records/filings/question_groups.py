@@ -39,7 +39,10 @@ def column_of(field: str) -> str:
 
 
 def query_for(record: RecordVersion, name: str) -> dict[str, str]:
-    """Return the URL query parameters that open the question to which a comment stored under `name` refers."""
+    """Return the URL query parameters that open the record's question on which a reviewer commented.
+
+    `name` is the comment's stored target: a multiple-choice question, the date of a change, a field or a cell.
+    """
     if name.startswith(CHOICE_PREFIX):
         return {"question": name.removeprefix(CHOICE_PREFIX)}
     if name == CHANGE_DAY:
@@ -84,9 +87,10 @@ def choice_topic(record: RecordVersion, questions: Sequence[Question]) -> Topic:
 
 
 def cell_topic(record: RecordVersion, cell: str, records: Sequence[RecordVersion]) -> Topic | None:
-    """Return the questions that fill one cell of the sheet, or None if it has none.
+    """Return the questions that fill one cell of the record's printed form, or None if it has none.
 
-    A cell of generated sentences opens its text field instead, since each sentence links to its own question.
+    For a cell of sentences generated from answers, return the question for its text field, since each sentence links to
+    its own question.
     """
     if cell in SENTENCE_FIELDS:
         return field_topic(record, cell, records)

@@ -28,10 +28,11 @@ from registry.records.sheets.kinds import kind_of
 
 @transaction.atomic
 def answer_cell(record: RecordVersion, *, page: PageArguments, actor: Actor, with_pair: bool = False) -> list[str]:
-    """Save one cell of a draft with `answer_questions`, and return that function's result.
+    """Save one cell of a draft record's form (記録票) with `answer_questions`, and return that function's result.
 
-    An open comment on any sheet is marked as done if its cell changes. The sheet's `lock` is not checked, so edits to
-    other cells do not conflict. The caller must guard this cell against lost updates.
+    An open review comment on any record of the proposal is marked as done if its cell changes. The record's `lock` is
+    not checked, so edits to other cells do not conflict. The caller must guard this cell against lost updates.
+    `with_pair` also calls `add_paired_change`.
     """
     arguments: dict[str, Any] = {**page, "lock": None}
     waiting = lock_proposal(record.proposal).comments.filter(state=CommentState.OPEN).with_subjects()
@@ -85,9 +86,9 @@ def revise_cell(
     actor: Actor,
     with_pair: bool = False,
 ) -> Proposal:
-    """Create a change (変更) proposal for the record and save its first cell, in one transaction.
+    """Create a proposal to change an accepted record, and save the edit to one cell in it, in one transaction.
 
-    Raises StaleEdit, OtherVersion, and the errors of `revise_record`.
+    `with_pair` also calls `add_paired_change`. Raises StaleEdit, OtherVersion, and the errors of `revise_record`.
     """
     record = locked_record(record, actor, "revise_record")
     retyped = page["values"].keys() - START_FIELDS - set(CATEGORIES)

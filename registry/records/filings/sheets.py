@@ -24,9 +24,9 @@ from registry.records.sheets.kinds import kind_of
 
 
 class RecordSheet(FilingSheet):
-    """The tab that shows one record on its proposal's review page.
+    """The tab that shows one record (記録票) on its proposal's review page.
 
-    `records` are the proposal's sheets. `returned` is the record as it was when last returned for correction.
+    `records` are all the proposal's records. `returned` is the record as it was when last sent back for correction.
     """
 
     def __init__(
@@ -49,10 +49,10 @@ class RecordSheet(FilingSheet):
 
     @cached_property
     def earlier(self) -> list[tuple[str, RecordVersion]]:
-        """The (label, version) pairs to compare the record with: the state before the change, and the state when
-        returned.
+        """The earlier states to compare the record with, as (label, version) pairs.
 
-        The second is omitted for an editing clerk, who knows what was corrected.
+        They are the version that it changes, and the record as it was when sent back for correction. The second is
+        omitted for an editing clerk, who knows what was corrected.
         """
         is_change = self.marks_change and not self.record.is_end
         replaced = filed_against(self.record) if is_change else None
@@ -92,9 +92,10 @@ class RecordSheet(FilingSheet):
         return line
 
     def _sentences(self, cell: Cell) -> list[Sentence]:
-        """Split the cell into sentences, linking each generated sentence to the question that wrote it.
+        """Split a printed record's cell into sentences, linking each generated one to its questionnaire question.
 
-        Returns [] if no choice wrote any of the text. Change marks never span lines, so the markup splits safely.
+        Returns [] if none was generated from an answer. The HTML that highlights changes never spans lines, so it
+        splits safely.
         """
         record = self.record
         writers = {}
@@ -118,7 +119,10 @@ class RecordSheet(FilingSheet):
 
 
 class PaperSheet(FilingSheet):
-    """The tab that shows a paper (資料) section by section. The department edits the paper in a separate editor."""
+    """The tab on a proposal's review page that shows an explanatory paper (資料) section by section.
+
+    The department edits the paper in a separate editor.
+    """
 
     heading = "資料の項目"
 

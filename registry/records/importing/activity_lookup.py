@@ -82,9 +82,9 @@ class ActivityLookup:
         return self._by_number.get(read_number(text))
 
     def named(self, text: str) -> list[ActivityReference]:
-        """Return the activities whose current or former name, or else unique label, is `text`.
+        """Return the activities whose current or former name is `text`, or else the one whose `label()` is `text`.
 
-        A match by name carries the name that matched.
+        A result that matched by name has that name, even if it is a former one.
         """
         key = name_key(text)
         if key in self._by_name:

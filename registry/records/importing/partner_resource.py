@@ -80,7 +80,8 @@ class PartnerResource(RegisterResource):
         return {}
 
     def settle(self, draft: Draft) -> None:
-        """Decide which of the row's values apply, and merge the row into an earlier row for the same partner.
+        """Decide which of an imported row's values apply, and merge it into an earlier row for the same partner
+        (相手方).
 
         A row without an ID (管理番号) can neither rename a stored partner nor clear its values.
         """
@@ -122,7 +123,10 @@ class PartnerResource(RegisterResource):
         draft.standing, draft.state, draft.values = first.standing or first, first.state | first.values, {}
 
     def twins_asked(self) -> plausibility_questions.Asked:
-        """Return questions about new names that nearly match another partner's, even if only the legal form differs."""
+        """Yield a question for the importing user about each new name that nearly matches another partner's (相手方).
+
+        This includes names that differ only in their legal form, such as 株式会社.
+        """
         return plausibility_questions.near_duplicate_questions(
             self.drafts, self.fields["name"], self.book.names(), key=partner_key, bare=bare_name
         )

@@ -70,9 +70,10 @@ _BY_PROCEDURE = "承認の手続を経た記録票、または変更・終了の
 
 
 def _reassigns_contract_facts(stored: RecordVersion, corrected: OutsourcingVersion) -> bool:
-    """Return whether correcting the contractor's name would credit the stored contract's facts to another company.
+    """Return whether an imported contractor name would credit one company's contract history to another.
 
-    An imported row overwrites its version, so the new name would appear over what the former company did.
+    That history is the subcontracts, contract number, signing and inspection dates, incidents and the like. An imported
+    row overwrites its version, so the new name would appear over what the former company did.
     """
     if not isinstance(stored, OutsourcingVersion) or stored.partner_name == corrected.partner_name:
         return False
@@ -182,7 +183,7 @@ class RecordResource(RegisterResource):
         return {}
 
     def _version_meant(self, versions: list[Any], row: Any) -> Any:
-        """Return the version whose dates best match the row's, preferring the newest.
+        """Return the stored version whose dates best match the imported row's, preferring the newest.
 
         A list exports the version in force on its as-of date (基準日), so the row may describe an older one.
         """
@@ -204,8 +205,9 @@ class RecordResource(RegisterResource):
         draft.standing, draft.state = record, self.state_of(record)
 
     def settle(self, draft: Draft) -> None:
-        """Match a row without an ID (管理番号) to a stored record, drop the values that must not apply, and note
-        duplicate rows.
+        """Match an imported row without an ID (管理番号) to a stored record, and fill in its derived values.
+
+        Values that must not be applied are dropped, and rows that describe the same record are noted.
         """
         draft.values = {name: value for name, value in draft.values.items() if value or name not in _ALWAYS_THERE}
         if draft.is_new and "providing_business" in draft.values and "business" in draft.values:
@@ -252,8 +254,10 @@ class RecordResource(RegisterResource):
             draft.life = record
 
     def _keep_what_is_newer(self, draft: Draft) -> None:
-        """Drop the row's values that would blank a stored value or undo an edit made in this system since the
-        migration.
+        """Drop an imported row's values that would blank or wrongly overwrite those of the stored record.
+
+        A value is not overwritten if the record was edited on screen since its import, or if an import may not change
+        the record. The row gets a remark for each of those.
         """
         given = draft.record.given if draft.record else ()  # a default given for all rows only fills blanks
         draft.values = {
@@ -280,9 +284,10 @@ class RecordResource(RegisterResource):
         return [column.attribute for column in self.columns if column.label in labels]
 
     def _resolve_activities(self, draft: Draft) -> None:
-        """Derive the row's activity numbers, and a missing providing department, from its activities.
+        """Fill in an imported row's activity numbers from the activities that it names.
 
-        An unchanged activity keeps the name and number that the sheet prints.
+        A missing department that provides the data is taken from the providing activity. An unchanged activity keeps
+        the name and number stored on the record.
         """
         for name, number in _NUMBERS.items():
             business, standing = draft.values.get(name), draft.state.get(name)
@@ -326,9 +331,9 @@ class RecordResource(RegisterResource):
         return "　".join(" ".join(part.split())[:100] for part in parts if part)
 
     def faults_of(self, draft: Draft) -> Faults:
-        """Return the row's errors by field: invalid or missing values, and changes that an import may not make.
+        """Return an imported row's errors by field: invalid or missing values, and changes that imports may not make.
 
-        A valid row gets its remarks here.
+        If there are none, the notes for the import's review page are added to `draft.remarks`.
         """
         if not draft.is_new:
             if faults := self._forbidden_change_errors(draft):
@@ -362,9 +367,10 @@ class RecordResource(RegisterResource):
         return {}
 
     def _check_company_change(self, draft: Draft, corrected: OutsourcingVersion) -> Faults:
-        """Check a changed contractor name on a record that has contract facts, and return any errors.
+        """Return an error if an imported row renames the contractor of a contract that already has a history.
 
-        A similar name is taken as a spelling correction, with a remark. Any other is an error unless `corrects` is set.
+        That history is subcontracts, inspections, incidents and the like. A similar name is taken as a spelling
+        correction, with a remark. Any other is an error unless the user chose to correct records by ID (`corrects`).
         """
         stored = draft.standing
         if not _reassigns_contract_facts(stored, corrected):
@@ -450,7 +456,7 @@ class RecordResource(RegisterResource):
             yield f"「{name}」は、相手方「{partner}」と同じものとして扱います。"
 
     def kind_of(self, draft: Draft) -> str:
-        """Return the label for what importing the row would do.
+        """Return the label for what importing the row would do: correct a stored record, or create a new one.
 
         For a new record, it lists the fields left to complete.
         """
@@ -460,7 +466,7 @@ class RecordResource(RegisterResource):
         return f"新規（移行）。未記入の項目：{missing}" if missing else "新規（移行）"
 
     def write(self, drafts: Sequence[Draft], *, actor: Actor, reason: str, step: Step = no_step) -> None:
-        """Save the records in batches, with their history rows and search documents."""
+        """Save the imported records in batches, with their history rows and search index entries."""
         done = 0
         for batch in batched(drafts, _BATCH):
             records = [draft.life for draft in batch]

@@ -44,10 +44,10 @@ def field_column(model: Any, name: str, label: str = "", *also: str, required: b
 
 
 def _activity_columns(prefix: str = "", *, departments: Sequence[str] = (), names: Sequence[str] = ()) -> list[Column]:
-    """Return the columns for the record's ID, activity number, department and activity name.
+    """Return the spreadsheet columns for a record's (記録票) ID, activity number, department and activity name.
 
-    `prefix` (目的外利用する) starts the headings if the sheet names two activities.
-    `departments` and `names` are alternative headings for the department and the activity name.
+    If the spreadsheet names two activities (業務), `prefix`, such as 目的外利用する, starts the headings to tell them
+    apart. `departments` and `names` are alternative headings for the department and the activity name.
     """
 
     def column(attribute: str, heading: str, widget: Text, *also: str, **options: Any) -> Column:

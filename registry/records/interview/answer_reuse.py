@@ -25,8 +25,9 @@ _LINKS = {"business": "activity", "provider": "providing_activity"}
 
 
 def sources(user: User, kind: RecordKind) -> QuerySet[RecordVersion]:
-    """Return the sheets of the user's departments that answers can be copied from, including drafts and
-    imported ones.
+    """Return the records of the user's departments from which a new record's answers can be copied.
+
+    Drafts and imported records are included.
     """
     own = rules.permitted(Department.objects.as_of(timezone.localdate()), user, "create_proposal")
     sheets = kind.model.objects.filter(ends_on=None).exclude(status=Status.WITHDRAWN)
@@ -36,9 +37,9 @@ def sources(user: User, kind: RecordKind) -> QuerySet[RecordVersion]:
 
 
 def source_for_added_partner(user: User, kind: RecordKind, pk: int | None) -> RecordVersion | None:
-    """Return the sheet `pk` with its partner name blanked in memory, to prefill a sheet for an additional partner.
+    """Return the record `pk` with its partner name blanked in memory, to prefill a record for another outside party.
 
-    Returns None if there is no such sheet in the user's departments.
+    Returns None if there is no such record in the user's departments.
     """
     source = sources(user, kind).filter(pk=pk).first() if pk else None
     if isinstance(source, WithPartner):
@@ -71,9 +72,10 @@ def prefilled_from(
 
 
 def _is_copied(source: RecordVersion, name: str) -> bool:
-    """Return whether the field `name` is copied from `source`. Dates, blanks and facts about the partner are not.
+    """Return whether the field `name` is copied when a new record is prefilled from the earlier record `source`.
 
-    A partner's facts would remain if another name were entered, and a registered partner supplies its own address.
+    Dates, blanks and facts about the outside party are not. That party's facts would remain if another name were
+    entered, and a registered party supplies its own address.
     """
     if name in partner_fields(kind_of(source)):
         return False
@@ -82,9 +84,10 @@ def _is_copied(source: RecordVersion, name: str) -> bool:
 
 
 def _reusable_answer(question: Question, source: RecordVersion) -> list[str]:
-    """Return the answer codes to copy from `source` for the question, or [] if it must be answered again.
+    """Return the answer codes to copy from the earlier record `source`, or [] if the question must be answered again.
 
-    An answer whose sentence was reworded is not copied, because the reworded line is.
+    An answer is not copied if a user reworded the sentence that it generated, because the reworded text is copied
+    instead.
     """
     if question.per_filing or question.opens or question.key in _NEVER_COPIED:
         return []
@@ -95,6 +98,8 @@ def _reusable_answer(question: Question, source: RecordVersion) -> list[str]:
 
 
 def _user_written_lines(source: RecordVersion, name: str) -> list[str]:
-    """Return the lines of a text field that the clerk wrote, leaving out those that the choices will generate again."""
+    """Return the lines of a record's text field that a user wrote, without those generated from
+    questionnaire answers.
+    """
     written = {line for question in questions_of(source) for line in question.written_on(source)}
     return [line for line in getattr(source, name).splitlines() if line not in written]

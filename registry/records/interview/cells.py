@@ -20,7 +20,10 @@ def question_of(record: RecordVersion, name: str) -> Question | None:
 
 
 def all_questions(record: RecordVersion) -> list[Question]:
-    """Return all of the record's questions: those on its interview page, then those that open only from its sheet."""
+    """Return all the questions that fill in a record (記録票), or [] for a version that only ends it.
+
+    First come those on its page of questions, then those reached only from a cell of its official form.
+    """
     if record.is_end:
         return []
     of_fields = [questions()[field.question] for field in kind_of(record).fields if field.question]

@@ -44,10 +44,10 @@ _CATEGORY_CHOICES = {"sensitive_data": SensitiveData.choices, "number_data": Num
 
 
 def _shown_fields(question: Question, record: RecordVersion, cell: str, only: str) -> list[SheetField]:
-    """Return the question's fields to show when the form is opened for `cell`, or for the single field `only`.
+    """Return the question's fields to show when the user edits one `cell` of a printed record, or the field `only`.
 
-    A cell opens just its own fields if the question is separable or they are all folded, such as 責任者.
-    The providing activity is always chosen as a whole.
+    A cell shows just the fields printed in it if the question is `separable` or those fields are all normally
+    collapsed, such as 責任者. The question on which activity provides the data is never split by cell.
     """
     fields = question.sheet_fields(record)
     if only:
@@ -60,9 +60,9 @@ def _shown_fields(question: Question, record: RecordVersion, cell: str, only: st
 
 
 def _form_names(fields: Iterable[SheetField]) -> list[str]:
-    """Return the form field names for sheet fields.
+    """Return the form field names for the given fields of a record (記録票).
 
-    The activity number becomes `activity`, from which it is derived.
+    `activity_number` becomes `activity`, from which it is derived.
     """
     return with_criterion("activity" if field.name == "activity_number" else field.name for field in fields)
 
@@ -83,10 +83,11 @@ class PageArguments(TypedDict):
 
 
 class PageForm:
-    """A wrapper around the sheet's form that keeps only the fields of `questions` and adds their choices.
+    """The form for one questionnaire page about a record (記録票): its model form, cut down to `questions`.
 
-    `cell` is the sheet's cell from which the form was opened, and `only` limits the form to one field.
-    `records` are the proposal's sheets. Later sheets share the answers, and earlier ones too if `fills_earlier` is set.
+    It adds the questions' answer choices. `cell` is the cell of the printed record from which the form was opened, and
+    `only` limits the form to one field. `records` are all the records in the proposal. Later ones share the answers,
+    and earlier ones too if `fills_earlier` is set.
     """
 
     def __init__(
@@ -153,7 +154,7 @@ class PageForm:
             activity_choice.add_activity_select(self.form)
 
     def _editable_sentence_fields(self, names: Sequence[str]) -> list[str]:
-        """Return which of `names`, the fields with generated sentences, the user may edit on this form.
+        """Return which of the text fields `names`, whose sentences are generated from answers, the user may edit.
 
         By default, all.
         """
@@ -178,9 +179,9 @@ class PageForm:
             self.form.initial[name] = None
 
     def _ask_company(self, following: Mapping[RecordVersion, Sequence[Question]]) -> None:
-        """Add the question whether a new partner name means a different company, where the answer matters.
+        """Add a question asking whether an edited partner name (a contractor, say) means a different company.
 
-        It matters in a change, and on a sheet with values that belong to the company.
+        It is asked only when changing an accepted record, or if the record has values specific to that company.
         """
         if "partner_name" not in self.names:
             return
@@ -217,9 +218,9 @@ class PageForm:
             self._note_value_source(name, activity_values.SOURCE)
 
     def _fill_from_earlier_sheet(self, records: Sequence[RecordVersion]) -> None:
-        """Prefill the form from an earlier sheet of another kind in the proposal, if required fields are still empty.
+        """Prefill the form from an earlier record of another kind in the proposal, if required fields are empty.
 
-        This serves a sheet that was added manually.
+        This helps with a record that the user added to the proposal manually.
         """
         record = self.record
         if self.form.is_bound or record.is_change or set(self.names).isdisjoint(missing_fields(record)):
@@ -273,8 +274,9 @@ class PageForm:
         self.form.optional_notes = self.form.optional_notes | {f"{question.key}_other": "「その他」の場合"}
 
     def _drop_contrary_choices(self, records: Sequence[RecordVersion]) -> None:
-        """Remove choices that contradict a linkage: "no system is used" and, for a cloud service,
-        "nothing is stored".
+        """Remove the answer choices that a system linkage (電算結合) on or beside this record rules out.
+
+        These are "no system is used" and, if the linkage is to a cloud service, "nothing is stored".
         """
         if self.form.fields.keys().isdisjoint(["logs", "outage", "erasure"]):
             return
@@ -306,9 +308,9 @@ class PageForm:
         return self._with_provider(block) if question.key == "provider" else block
 
     def _with_provider(self, block: Block) -> Block:
-        """Return the block with a selector for the providing activity.
+        """Return the group of fields `block` with a drop-down for the registered activity that provides the data.
 
-        The name fields move to the folded part, for an activity that is not registered.
+        The block's own fields move to its collapsed part, for typing in an activity that is not registered.
         """
         versions = ActivityVersion.objects.as_of(timezone.localdate()).select_related("activity", "department")
         linked = getattr(self.record, "providing_activity_id", None)

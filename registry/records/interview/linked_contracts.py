@@ -14,16 +14,16 @@ def linkages_beside(contract: RecordVersion, records: Sequence[RecordVersion]) -
 
 
 def may_end_a_linkage(contract: RecordVersion, records: Sequence[RecordVersion]) -> bool:
-    """Return whether the contract has a last day that its linkage lacks."""
+    """Return whether the contract has an end date while a system linkage (電算結合) for the same service has none."""
     has_end = kind_of(contract).period(contract)[1] is not None
     return has_end and any(linkage.linked_until.is_blank for linkage in linkages_beside(contract, records))
 
 
 def outlasting_linkages(records: Sequence[RecordVersion]) -> Iterator[tuple[LinkageVersion, date]]:
-    """Yield (linkage, its contract's last day) for each linkage without an end, until the clerk says if they end
-    together.
+    """Yield (linkage, contract's last day) for each system linkage with no end date whose service's contract has one.
 
-    That question is on the contract's page, which the clerk does not revisit if the linkage is added later.
+    A contract is skipped once the clerk has answered whether the two end together. That question is on the contract's
+    page, which the clerk does not revisit if the linkage is added later.
     """
     for contract in records:
         if isinstance(contract, OutsourcingVersion) and contract.answers and not contract.answers.get("linkage_end"):

@@ -47,9 +47,9 @@ def _items_of(text: str) -> list[str]:
 
 
 class SheetPage(PageForm):
-    """The form for the interview page that asks all open questions of one sheet.
+    """The form for the questionnaire page that asks all remaining questions about one record (記録票).
 
-    `records` are the proposal's sheets. `source` is an earlier sheet from which the page is prefilled.
+    `records` are the proposal's records. `source` is an earlier record from which the page is prefilled.
     """
 
     def __init__(
@@ -130,9 +130,9 @@ class SheetPage(PageForm):
         field.widget.attrs["class"] = "boxes-v"
 
     def _adds_linkage(self) -> bool:
-        """Return whether saving this page will give a linkage its partner.
+        """Return whether saving this page will name the outside party of a computer linkage record (電算結合).
 
-        The linkage is either already planned, or will be added because of an answer on the page.
+        The proposal either has such a record without a party, or will get one because of an answer on the page.
         """
         if linkages := [other for other in self.records if isinstance(other, LinkageVersion)]:
             return not all(linkage.partner_name for linkage in linkages)
@@ -168,7 +168,7 @@ class SheetPage(PageForm):
         """Validate the extra fields of the first page, which creates the draft. A hook that does nothing by default."""
 
     def _set_errors_aside(self) -> None:
-        """Clear the field errors so that a half-finished page can be saved, and move the invalid input to `unread`.
+        """Clear the field errors so that a half-finished page can be saved, keeping the invalid input in `self.unread`.
 
         Does nothing if there is a non-field error, or one in `lock`, `department` or `partner_change`.
         """
@@ -214,8 +214,9 @@ class SheetPage(PageForm):
                 self.form.add_error(name, stored_answers.CHOOSE)
 
     def _require_provider(self) -> None:
-        """Replace the providing activity's field errors with one error on its selector, if all of those fields are
-        empty.
+        """Show one error, on the selector, if the activity that provides the data is neither selected nor typed in.
+
+        It replaces the errors of the individual `providing_*` fields.
         """
         typed = [name for name in self.names if name.startswith("providing_")]
         if typed and not any(self.form[name].data for name in [PROVIDER, *typed]):
@@ -224,7 +225,10 @@ class SheetPage(PageForm):
             self.form.add_error(PROVIDER, "業務を選択してください。一覧にない場合は、課と業務の名称を入力します。")
 
     def _require_sentence(self) -> None:
-        """Add an error if a required cell would stay empty because no selected choice generates a sentence for it."""
+        """Add an error if a required text field of the record would stay empty.
+
+        Such a field is filled by the sentences that the selected choices generate, or by the user's own lines.
+        """
         for field in self.texts:
             writers = [question for question in self.choices if question.target(self.record) == field.name]
             sentences = [line for question in writers for line in question.sentences(self.answers.get(question, []))]
@@ -261,7 +265,9 @@ class SheetPage(PageForm):
 
     @cached_property
     def registered(self) -> list[tuple[str, object]]:
-        """The data items and count registered for the sheet's activity, as (form field name, value) suggestions."""
+        """The data items and volume from the registration of the record's activity, as (field name,
+        value) suggestions.
+        """
         activity = activity_values.activity_of(self.record)
         if activity is None:
             return []

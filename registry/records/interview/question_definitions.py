@@ -32,11 +32,13 @@ class Question(interview.Question):
 
     @property
     def required_kinds(self) -> set[str]:
-        """The codes of the record kinds for which one of the question's choices requires a sheet."""
+        """The codes of the kinds of record, such as outsourcing, that an answer to this question can make necessary."""
         return {one.calls_for for one in self.choices.values()} - {""}
 
     def may_require_another_sheet(self, records: Iterable[RecordVersion]) -> bool:
-        """Return whether an answer could require a sheet of an enabled kind that is not among `records`."""
+        """Return whether an answer could make a further kind of record necessary, one that is enabled and not in
+        `records`.
+        """
         return any(map(features.is_on, self.required_kinds - {kind_of(one).code for one in records}))
 
     def names(self, record: RecordVersion) -> list[str]:
@@ -44,7 +46,7 @@ class Question(interview.Question):
         return [field.name for field in self.sheet_fields(record)]
 
     def sheet_fields(self, record: RecordVersion) -> list[SheetField]:
-        """Return the SheetFields of the record's kind that belong to this question, the folded ones last."""
+        """Return the fields of the record's printed form that this question asks for, the collapsed ones last."""
         own = [field for field in kind_of(record).fields if field.question == self.key]
         return sorted(own, key=lambda field: field.is_folded)
 
@@ -144,11 +146,10 @@ def editable_among(record: RecordVersion, names: Iterable[str]) -> list[str]:
 
 
 def answered_checks(records: Sequence[RecordVersion]) -> set[str]:
-    """Return the names of the checks, and parts of checks, that a choice has answered on every sheet with that
-    question.
+    """Return the names of a proposal's checks whose keyword search is replaced by an answer to a question.
 
-    A conditional question may be unanswered on some sheets: it is not asked on all, and its check reads the whole
-    proposal.
+    Parts of checks are included. Every record with the question must have answered it, unless it is conditional: that
+    is not asked on all records, and its check reads the whole proposal.
     """
     asked = [(one, one.answer(record)) for record in records for one in questions_of(record) if one.settles]
     unanswered = {name for one, answer in asked if not (answer or one.when) for name in (*one.settles, one.check)}
@@ -156,9 +157,9 @@ def answered_checks(records: Sequence[RecordVersion]) -> set[str]:
 
 
 def answers_in_cell(record: RecordVersion, cell: str) -> str:
-    """Return the text of the answers that one cell of the record's sheet prints.
+    """Return the text of the answers that one cell of the record's printed form shows.
 
-    The sheet of an end (終了) prints the answers of the record that it ends.
+    A record that terminates another (終了) prints that record's answers.
     """
     asked = (one for one in questions_for(kind_of(record).code) if one.cell == cell)
     return "、".join(
@@ -169,8 +170,9 @@ def answers_in_cell(record: RecordVersion, cell: str) -> str:
 
 
 def measures_of(records: Iterable[RecordVersion]) -> list[str]:
-    """Return the distinct lines of protective measures on the sheets that have interview answers, with the clerk's
-    edits.
+    """Return the distinct lines of data protection measures in the records, including the clerk's edits.
+
+    Records with no answers to the questionnaire are skipped.
     """
     texts = (
         getattr(one, name)

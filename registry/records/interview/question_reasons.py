@@ -10,9 +10,7 @@ from registry.records.sheets.values import written
 
 
 def cause_of_question(question: Question, record: RecordVersion) -> str:
-    """Return a sentence that explains which answer triggered the conditional `question`, or "" for an ordinary
-    question.
-    """
+    """Return a sentence that tells the clerk which earlier answer made a follow-up `question` appear, or ""."""
     if question.when == "sensitive":
         if items := found_by("K7", record):
             return f"項目に{_quoted(items)}があるため、確認します。"
@@ -31,7 +29,10 @@ def cause_of_question(question: Question, record: RecordVersion) -> str:
 
 
 def cause_of_sheet(record: RecordVersion, records: Sequence[RecordVersion]) -> str:
-    """Return a sentence that explains which answer on an earlier sheet made this sheet necessary, or ""."""
+    """Return a sentence that tells the clerk which answer on an earlier form of the proposal requires this one.
+
+    Return "" if none does.
+    """
     kind = kind_of(record)
     for earlier in records[: records.index(record)]:
         for question in questions_of(earlier):

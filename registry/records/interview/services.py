@@ -166,8 +166,10 @@ def _shared_values(
 def _share_last_day(
     before: OutsourcingVersion, saved: OutsourcingVersion, records: Sequence[RecordVersion], actor: Actor
 ) -> None:
-    """Copy the contract's last day to its linkages while the clerk's answer is that they end together, else clear the
-    copy.
+    """Copy an outsourcing contract's last day to the records of its computer links (電算結合).
+
+    That applies while the clerk's answer is that they end together; otherwise the copied day is cleared. A different
+    day that a link already has is kept.
     """
     old_day = _common_last_day(before)
     new_day = _common_last_day(saved)
@@ -185,7 +187,7 @@ def _common_last_day(contract: OutsourcingVersion) -> PartialDate | None:
 def _share_received_items(
     before: LinkageVersion, saved: LinkageVersion, records: Sequence[RecordVersion], actor: Actor
 ) -> None:
-    """Add the items that a linkage receives to the items of the outsourcing for the same service."""
+    """Add the data items received over a computer link (電算結合) to the outsourcing record for the same service."""
     if saved.received_items == before.received_items:
         return
     for other in contracts_beside(saved, records):
@@ -196,11 +198,10 @@ def _share_received_items(
 
 
 def _add_or_fill_required_sheet(kind: RecordKind, before: RecordVersion, saved: RecordVersion, actor: Actor) -> None:
-    """Add the sheet of `kind` that an answer newly requires, or else fill the existing sheet's blanks from the new
-    answers.
+    """Add to the proposal the record of `kind` that an answer on `saved` newly requires, or else fill in its blanks.
 
-    The sheet is added only when the choice is first made, so that the clerk can remove it.
-    Filling its blanks avoids asking the same things again in other words.
+    The record is added only when the choice is first made, so that the clerk can remove it. Filling its blanks from the
+    new answers avoids asking the same things again in other words.
     """
     records = saved.proposal.records()
     if kind not in kinds_required_by_choices(before) and is_missing(kind, saved, records):
@@ -213,7 +214,10 @@ def _add_or_fill_required_sheet(kind: RecordKind, before: RecordVersion, saved: 
 def _new_values_for_blanks(
     kind: RecordKind, before: RecordVersion, saved: RecordVersion, records: Sequence[RecordVersion]
 ) -> Iterator[tuple[RecordVersion, dict[str, object]]]:
-    """Yield each later new sheet of `kind`, with the values that this save newly provides for its blank fields."""
+    """Yield each new record of `kind` that follows `saved` in its proposal, with values for its blank fields.
+
+    The values are those that `saved` provides and its earlier state `before` did not. A record with none is skipped.
+    """
     for other in records[records.index(saved) + 1 :]:
         if kind_of(other) is kind and not other.is_change:
             known = _values_for_blanks(other, before)

@@ -24,9 +24,7 @@ def shared_sheets(
 def shared_line(
     record: RecordVersion, question: Question, records: Sequence[RecordVersion], following: Following
 ) -> str:
-    """Return a text that names the other sheets and cells that the question's answer also fills, or "" if there are
-    none.
-    """
+    """Return a text that names the proposal's other records and cells that this question's answer also fills, or ""."""
     places = []
     for other, names in _filled(record, question, records, following):
         kind = kind_of(other)
@@ -52,7 +50,7 @@ def _name_of(sheet: RecordVersion, records: Sequence[RecordVersion]) -> str:
 
 
 def _lists_received_items(contract: RecordVersion, linkage: RecordVersion) -> bool:
-    """Return whether the contract's data items include the items that the linkage receives.
+    """Return whether an outsourcing's data items include any that the system linkage (電算結合) only receives.
 
     A contract lists both directions in one field, but editing that field updates only what the linkage sends.
     """
@@ -84,9 +82,9 @@ def _filled(
 
 
 def _names_own_counterpart(record: RecordVersion, names: Sequence[str]) -> bool:
-    """Return whether `names` includes a counterpart field that the record has already filled in.
+    """Return whether `names` includes a filled-in field that names the record's other party, such as its partner.
 
-    A counterpart is copied to another sheet of the same kind when first entered, but never replaced there.
+    That party is copied to another record of the same kind when first entered, but never replaced there.
     """
     return any(name in names and record.serializable_value(name) for name in kind_of(record).counterpart)
 

@@ -33,7 +33,7 @@ _BUSINESS = Question(
 
 
 class StartPage(SheetPage):
-    """The form for the first interview page, which fills in a sheet of `kinds[0]` before the draft exists.
+    """The first page of a new proposal's questionnaire, which fills in a record of `kinds[0]` before a draft exists.
 
     `preset` is the pk of the activity version to preselect, if the URL names one.
     """

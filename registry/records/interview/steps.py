@@ -54,9 +54,10 @@ def applies(question: Question, record: RecordVersion, records: Sequence[RecordV
 
 
 def _is_alike(record: RecordVersion, earlier: RecordVersion, question: Question) -> bool:
-    """Return whether two sheets of the same kind may share an answer to the question.
+    """Return whether two records of the same kind in a proposal may share an answer to the question.
 
-    They must be for different activities and have the same counterpart.
+    They must be for different activities and name the same other party, such as the contractor. If the answer replaces
+    a one-line field, they must agree in that field too.
     """
     target = question.target(record)
     # A choice replaces a one-line field whole, whereas a long text keeps its other lines.
@@ -83,9 +84,10 @@ def shares_answer(record: RecordVersion, earlier: RecordVersion, question: Quest
 
 
 def _is_implied(question: Question, record: RecordVersion, earlier: Sequence[RecordVersion]) -> bool:
-    """Return whether the record's answer is already implied by the earlier sheet that required this one.
+    """Return whether the record's answer is already implied by the earlier record that required this one.
 
-    For example, the contract added for a cloud linkage gets its data through that linkage.
+    For example, the outsourcing record that is added for a computer link to a cloud service gets its data over that
+    link.
     """
     for caller in earlier:
         implied = [code for code, choice in question.choices.items() if choice.calls_for == kind_of(caller).code]
@@ -152,9 +154,9 @@ def _has_open_questions(record: RecordVersion, records: Sequence[RecordVersion])
 
 
 def first_unfinished_sheet(among: Sequence[RecordVersion], records: Sequence[RecordVersion]) -> RecordVersion | None:
-    """Return the first sheet in `among` that has open questions, or None.
+    """Return the first record in `among` whose questionnaire has unanswered questions, or None.
 
-    Changes are skipped, because they are edited on the sheet and not in the interview.
+    Amendments of existing records are skipped, because they are edited on the form and not through the questionnaire.
     """
     return next((record for record in among if not record.is_change and _has_open_questions(record, records)), None)
 

@@ -51,7 +51,10 @@ def inheritable_answers(stored: Stored) -> dict[str, list[str]]:
 
 
 def merged(own: Stored, old: Stored, new: Stored) -> dict[str, list[str]]:
-    """Return `own`, with each inheritable answer that still equals the one in `old` replaced by the one in `new`."""
+    """Return the answers `own`, updated from `old` to `new` wherever they still equal `old`.
+
+    Answers that apply to one filing only are not taken from `old` or `new`.
+    """
     answers, before, after = read(own), inheritable_answers(old), inheritable_answers(new)
     taken = {key: after.get(key, []) for key in before | after if answers.get(key) == before.get(key)}
     return {key: answer for key, answer in (answers | taken).items() if answer or key not in taken}

@@ -50,10 +50,9 @@ def confirmed_part(text: str) -> str:
 
 
 def unconfirmed_of(record: RecordVersion, records: Sequence[RecordVersion]) -> list[Unconfirmed]:
-    """Return the record's unconfirmed answers, whether selected, written as text, or left blank where that means
-    未確認.
+    """Return the record's answers that are still "not confirmed" (未確認): selected so, written so, or left blank.
 
-    `records` are the proposal's sheets.
+    A blank counts only where it has that meaning. `records` are all the records of the same proposal.
     """
     if record.is_end:
         return []
@@ -79,9 +78,9 @@ def unconfirmed_of(record: RecordVersion, records: Sequence[RecordVersion]) -> l
 
 
 def skipped_paper_questions(records: Sequence[RecordVersion]) -> list[tuple[str, str, list[Question]]]:
-    """Return (sheet label, page URL, questions) for each sheet whose folded questions were skipped.
+    """Return (form label, page URL, questions) for each record with skipped questions in a collapsed group.
 
-    A paper (資料) needs the answers to these questions.
+    The explanatory paper (資料) that accompanies the proposal needs their answers.
     """
     found = []
     for record in records:

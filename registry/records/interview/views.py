@@ -57,8 +57,10 @@ _QUESTIONNAIRE = {procedures.ANSWERED, *QuestionsForm.base_fields} - {"kind", "a
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def find_procedures(request: SignedInRequest) -> HttpResponse:
-    """Show the first interview page for the `kind` in the URL, or else the questionnaire that finds the right
-    procedure.
+    """Show the first page of questions for the record type `?kind=`, such as outsourcing.
+
+    Without one, or once the questionnaire has answers, show the questionnaire that finds which records a clerk must
+    file.
     """
     kinds = [KINDS[code] for code, _ in intention_choices() if code in request.GET.getlist("kind")]
     if kinds and _QUESTIONNAIRE.isdisjoint(request.GET):
@@ -136,9 +138,10 @@ def _ask_about_renewal(request: SignedInRequest, source: RecordVersion | None) -
 def _next_url(
     request: SignedInRequest, record: RecordVersion, records: Sequence[RecordVersion], source: RecordVersion | None
 ) -> str:
-    """Return where to go after saving an interview page, usually the next sheet with open questions or the review page.
+    """Return the URL to go to after saving a record's page of questions.
 
-    If the answers were copied from `source`, a next sheet of another kind is prefilled from the same earlier proposal.
+    It is usually the proposal's next record with open questions, or else the page that submits the proposal. If the
+    answers were copied from `source`, a next record of another type is prefilled from the same earlier proposal.
     """
     if home := route_after_pause(request):
         return home

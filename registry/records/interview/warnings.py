@@ -19,7 +19,7 @@ def warn_of_sentences(request: SignedInRequest, remaining: Sequence[str]) -> Non
 
 
 def warn_of_spare_sheets(request: SignedInRequest, before: RecordVersion, records: Sequence[RecordVersion]) -> None:
-    """Warn about sheets that remain although no answer requires them any more.
+    """Warn about a proposal's records (記録票) that a changed answer has made unnecessary.
 
     They are not removed automatically, because somebody may have written in them.
     """

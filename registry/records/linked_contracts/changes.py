@@ -33,11 +33,11 @@ _REASON = "同じサービスの記録票と併せて変更するため"
 
 @transaction.atomic
 def add_paired_change(draft: RecordVersion, *, actor: Actor) -> PairSheet | None:
-    """Add a change of the paired contract or linkage to the draft's proposal, unless it has one, and return that
-    change.
+    """Add to the draft's proposal a matching change of its paired record, unless it has one; return that change.
 
-    A new change takes over the draft's effective date, changed partner and shared last day.
-    Returns None if there is no paired record or it has ended by then. Raises DomainError.
+    A pair is the outsourcing contract and the system linkage (電算結合) for one service. A new change takes over the
+    draft's effective date, changed partner and shared end date. Returns None if there is no paired record or it has
+    ended by then. Raises DomainError.
     """
     change = cast(PairSheet, lock_record(draft))
     records = change.proposal.records()
@@ -67,10 +67,10 @@ def add_paired_change(draft: RecordVersion, *, actor: Actor) -> PairSheet | None
 
 
 def sync_paired_dates(before: RecordVersion, *, actor: Actor) -> None:
-    """Update the paired record's change in the same proposal so that the dates it shared with an edited draft still
-    match.
+    """After a draft change of a contract or system linkage is edited, copy its new dates to its paired record.
 
-    `before` is the draft as it was before the edit.
+    Only dates that the two shared are moved, and only within the same proposal. `before` is the draft as it was before
+    the edit.
     """
     if not (isinstance(before, PairSheet) and before.is_change):
         return
@@ -90,9 +90,9 @@ def sync_paired_dates(before: RecordVersion, *, actor: Actor) -> None:
 
 
 def end_together(one: PairSheet, other: PairSheet) -> bool:
-    """Return whether a paired contract and linkage end on the same day, or are both open-ended.
+    """Return whether one service's contract and system linkage end on the same day, or are both open-ended.
 
-    A linkage may also end with the term of a yearly contract whose sheet continues.
+    The linkage may also end with the current term of a yearly contract whose record continues.
     """
     last_day = last_day_of(other)
     if last_day and last_day == _end_of_term(one):
@@ -107,9 +107,10 @@ def _changed_partner_values(before: PairSheet, after: PairSheet) -> dict[str, ob
 
 
 def _last_day_values(before: PairSheet, after: PairSheet, other: PairSheet, its_day: date | None) -> dict[str, object]:
-    """Return the field values that move the last day of `other` along with that of its paired sheet, or {} if it stays.
+    """Return the field values that move the end date of `other` along with its paired record's, or {} if it stays.
 
-    `before` and `after` are the paired sheet around the edit. `its_day` is the previous last day of `other`.
+    A pair is one service's contract and system linkage. `before` and `after` are the paired record before and after the
+    edit. `its_day` is the previous end date of `other`.
     """
     if _lacks_last_day(after):
         return {}

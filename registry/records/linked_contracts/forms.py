@@ -36,9 +36,10 @@ def _items_of(sheet: RecordVersion) -> list[str]:
 
 
 class PairQuestion:
-    """The question, added to a cell's form in a change (変更), whether the paired contract or linkage changes too.
+    """A question added to the form that changes a record: whether the record paired with it changes too.
 
-    `names` are the cell's fields.
+    A pair is the outsourcing contract and the computer linkage (電算結合) for one service. `names` are the fields being
+    edited.
     """
 
     def __init__(
@@ -79,9 +80,9 @@ class PairQuestion:
         return self.form[FIELD] if FIELD in self.form.fields else None
 
     def read(self, changed: Collection[str]) -> None:
-        """Set `is_wanted` from the valid form if a `changed` field concerns the pair.
+        """Set `is_wanted` to the user's answer on whether the paired record changes too; add an error if it is missing.
 
-        Add an error if the answer is missing.
+        Does nothing unless `changed` includes the partner, last day or data items. The form must be valid.
         """
         if self.field is None or {*_PARTNER, *_LAST_DAYS, *_ITEMS}.isdisjoint(changed):
             return

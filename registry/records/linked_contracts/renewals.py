@@ -14,10 +14,10 @@ from registry.records.models.renewals import has_change_or_end
 
 @dataclass
 class Linkages:
-    """The linkages found for contracts, keyed by the contract version's pk.
+    """The system linkages (電算結合) found for outsourcing contracts, keyed by the contract version's pk.
 
-    `offered` can be renewed or ended with the contract. `separate` have its activity and partner, but are not clearly
-    its own.
+    Those in `offered` can be renewed or ended with the contract. Those in `separate` have the contract's activity and
+    partner, but may belong to another contract.
     """
 
     offered: dict[int, LinkageVersion] = field(default_factory=dict)
@@ -25,9 +25,10 @@ class Linkages:
 
 
 def linkages_of(last_days: Mapping[OutsourcingVersion, date]) -> Linkages:
-    """Return, for each contract, the related linkages that are in force on its last day.
+    """Return, for each contract, the system linkages (電算結合) for the same service in force on its last day.
 
-    A linkage that was imported or filed separately is not paired yet. It is offered if neither sheet has another match.
+    A linkage that was imported or filed separately has no link to a contract yet. It is offered for renewal with the
+    contract if neither of the two has another match.
     """
     found = Linkages()
     rows = list(_candidate_linkages(list(last_days)))
@@ -53,7 +54,10 @@ def linkages_of(last_days: Mapping[OutsourcingVersion, date]) -> Linkages:
 
 
 def _candidate_linkages(contracts: list[OutsourcingVersion]) -> QuerySet[LinkageVersion]:
-    """Return the linkage versions that may belong to the contracts and have no change or end filed or confirmed."""
+    """Return the system linkages (電算結合) that may be for the same services as the contracts.
+
+    One is left out if a change or an end was filed for it, or if its department answered that it will end.
+    """
     answers = PeriodEnd.objects.filter(linkageversion=OuterRef("pk"), until=OuterRef("valid_to"))
     of_activities = Q(activity__in={contract.activity_id for contract in contracts})
     of_activities |= Q(activity_name__in={contract.activity_name for contract in contracts})

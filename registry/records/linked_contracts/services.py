@@ -17,9 +17,9 @@ _ACCEPTED = (*WAITING, *SETTLED)
 
 
 def pair_sheets(records: Sequence[RecordVersion], *, actor: Actor, action: str) -> None:
-    """Pair each linkage in `records` with the contract that has the same partner and activity.
+    """Pair each computer link (電算結合) in `records` with the contract there that has the same partner and activity.
 
-    A linkage that matches two contracts is not paired.
+    A link that matches two contracts is not paired.
     """
     sheets = [record for record in records if not record.is_end]
     contracts = [sheet for sheet in sheets if isinstance(sheet, OutsourcingVersion)]
@@ -32,9 +32,10 @@ def pair_sheets(records: Sequence[RecordVersion], *, actor: Actor, action: str) 
 
 
 def pair(contract: OutsourcingVersion, linkage: LinkageVersion, *, actor: Actor, action: str) -> None:
-    """Pair the linkage with the contract, unless the linkage is already paired or superseded.
+    """Record that a computer link (電算結合) and an outsourcing contract belong to the same service.
 
-    The contract's existing linkage is replaced only if it was abandoned or ends before the new one begins.
+    Nothing is done if the link is already paired or superseded. The contract's existing link is replaced only if it was
+    abandoned or ends before the new one begins.
     """
     identity = Linkage.objects.get(pk=linkage.linkage_id)
     if identity.contract_id is not None or linkage.is_superseded:

@@ -48,9 +48,9 @@ def are_of_one_service(contract: OutsourcingVersion, linkage: LinkageVersion) ->
 
 
 def is_active_pair(one: PairSheet, other: PairSheet, day: date) -> bool:
-    """Return whether a paired contract and linkage still share their partner and department.
+    """Return whether a paired contract and computer link (電算結合) still have the same outside party and department.
 
-    An undecided (未定) partner matches any partner. The feature for the kind of `other` must also be switched on.
+    An undecided (未定) party matches any. The feature for the kind of `other` must also be switched on.
     """
     has_one_partner = one.partner_is_open or other.partner_is_open or have_one_partner(one, other)
     return has_one_partner and _have_one_owner(one, other, day) and features.is_on(kind_of(other).code)
@@ -63,7 +63,7 @@ def last_day_of(sheet: RecordVersion) -> date | None:
 
 
 def paired_versions(record: RecordVersion) -> QuerySet:
-    """Return all versions of the record that is paired with this one."""
+    """Return all versions of the computer link (電算結合) that is paired with a contract, or the reverse."""
     rows: QuerySet
     if isinstance(record, OutsourcingVersion):
         rows = LinkageVersion.objects.filter(linkage__contract=record.outsourcing_id)
@@ -75,9 +75,10 @@ def paired_versions(record: RecordVersion) -> QuerySet:
 
 
 def paired_sheet(record: RecordVersion, day: date) -> PairSheet | None:
-    """Return the paired contract's or linkage's last version that has begun by `day`, or else its first.
+    """Return the computer link (電算結合) that is paired with a contract for the same service, or the reverse.
 
-    Returns None if the record has no active pair.
+    The result is its last version that has begun by `day`, or else its first. Returns None if there is no pair, or if
+    `is_active_pair` is false for it.
     """
     if not isinstance(record, PairSheet):
         return None
@@ -89,21 +90,28 @@ def paired_sheet(record: RecordVersion, day: date) -> PairSheet | None:
 
 
 def nearest_paired_sheet(record: RecordVersion, day: date) -> PairSheet | None:
-    """Return the paired record's version as of the day nearest to `day` within this version's validity, or None."""
+    """Return the computer link (電算結合) that is paired with a contract, or the reverse, as of `day`; or None.
+
+    `day` is first clamped to the period in which `record` is valid.
+    """
     day = max(day, record.valid_from or day)
     return paired_sheet(record, min(day, record.last_day or day))
 
 
 def paired_sheet_lasting_beyond(record: RecordVersion, day: date) -> PairSheet | None:
-    """Return the paired record's version as of `day` if that record continues after `day`, else None."""
+    """Return the computer link (電算結合) that is paired with a contract, or the reverse, as of `day`.
+
+    Return None unless it continues after `day`.
+    """
     lasting = paired_versions(record).filter(Q(valid_to=None) | Q(valid_to__gt=day + timedelta(days=1)))
     return paired_sheet(record, day) if lasting.filter(valid_from__isnull=False, is_superseded=False).exists() else None
 
 
 @contextmanager
 def paired_sheet_errors(other: RecordVersion) -> Iterator[None]:
-    """Re-raise a DomainError from the block with a message that names the paired sheet and says how to go on without
-    it.
+    """Re-raise a DomainError from the block as an error about `other`, the same service's contract or computer link.
+
+    The message says how to go on without that record.
     """
     try:
         yield
@@ -113,7 +121,10 @@ def paired_sheet_errors(other: RecordVersion) -> Iterator[None]:
 
 
 def tabs_of(record: RecordVersion, day: date) -> list[tuple[str, RecordVersion]]:
-    """Return (label, sheet) for the record and its pair, the contract first, or [] if it has no pair."""
+    """Return (label, version) for the contract and the computer link (電算結合) of the record's service, in that order.
+
+    Return [] if the record is not one of such a pair.
+    """
     other = nearest_paired_sheet(record, day)
     if other is None:
         return []
@@ -122,9 +133,9 @@ def tabs_of(record: RecordVersion, day: date) -> list[tuple[str, RecordVersion]]
 
 
 def is_paired(kind: RecordKind) -> Exists | Value:
-    """Return an annotation that tells whether a version's record is paired.
+    """Return an annotation for whether a contract has a paired computer link (電算結合), or the reverse.
 
-    It saves unpaired records' pages a query.
+    It saves a query on the page of an unpaired record.
     """
     if kind is OUTSOURCING:
         return Exists(Linkage.objects.filter(contract=OuterRef("outsourcing")))
@@ -134,7 +145,10 @@ def is_paired(kind: RecordKind) -> Exists | Value:
 
 
 def paired_among(record: RecordVersion, records: Iterable[RecordVersion]) -> PairSheet | None:
-    """Return the sheet in `records` that is paired with `record` in the same proposal, or None."""
+    """Return the computer link (電算結合) in `records` that is paired with the contract `record`, or the reverse.
+
+    Both must be in the same proposal. Return None if there is none.
+    """
     others = [other for other in records if isinstance(other, PairSheet) and type(other) is not type(record)]
     paired = set(paired_versions(record).filter(proposal=record.proposal_id)) if others else set()
     return next((other for other in others if other in paired), None)

@@ -84,7 +84,10 @@ def table_url(department: Department) -> str:
 
 
 class RenewalLine(TrackedModel):
-    """One contract in a renewal batch. A line without a choice is not part of the renewal."""
+    """One contract in a department's yearly renewal (年度更新).
+
+    With a blank `choice`, it is left out of the renewal.
+    """
 
     batch = models.ForeignKey(RenewalBatch, models.PROTECT, related_name="lines", verbose_name="年度更新")
     record = models.ForeignKey(OutsourcingVersion, models.PROTECT, related_name="+", verbose_name="外部委託記録票")
@@ -118,7 +121,7 @@ class RenewalLine(TrackedModel):
 
     @property
     def takes_linkage(self) -> bool:
-        """Whether the line's linkage is renewed or ended together with the contract.
+        """Whether the contract's related system linkage record (電算結合) is renewed or ended together with it.
 
         A linkage that outlasts the contract needs no renewal, but does end with it.
         """
@@ -128,23 +131,25 @@ class RenewalLine(TrackedModel):
 
 
 def lines_with_batch_drafts() -> QuerySet[RenewalLine]:
-    """Return the lines of open batches whose draft proposal goes to the department head with the batch.
+    """Return the contract lines of unfinished yearly renewals (年度更新) that have a draft proposal.
 
-    A draft that was transferred to another department is excluded, and proceeds separately.
+    Such a draft goes to the department head together with the renewal. One that was transferred to another department
+    is excluded, and proceeds separately.
     """
     is_own = Q(proposal__department=F("batch__department")) | Q(proposal__transferred_to=F("batch__department"))
     return RenewalLine.objects.filter(is_own, batch__status__in=OPEN, proposal__status=Status.DRAFT)
 
 
 def is_held() -> Q:
-    """Return a filter for versions whose draft proposal is part of an open renewal batch."""
+    """Return a filter for record versions whose draft proposal is part of an unfinished yearly renewal (年度更新)."""
     return Q(proposal__in=lines_with_batch_drafts().values("proposal"))
 
 
 def has_change_or_end(model: type[OutsourcingVersion | LinkageVersion]) -> Exists:
-    """Return a filter for versions that have a change or an end filed outside an open renewal batch.
+    """Return a filter for contract or system linkage versions that already have a change or an end filed.
 
-    Cancelled, withdrawn and rejected ones do not count.
+    One that is only drafted within an unfinished yearly renewal (年度更新) does not count, nor does a cancelled,
+    withdrawn or rejected one.
     """
     versions: QuerySet = model.objects.all()
     followers = versions.filter(~is_held(), replaces=OuterRef("pk"), is_called_off=False)

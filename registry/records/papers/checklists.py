@@ -10,7 +10,11 @@ Item = Mapping[str, str]
 
 
 def former_items(layout: Mapping[str, Any], answered: Collection[str]) -> list[Item]:
-    """Return the answered items that only an older default layout has; `[]` if the layout has no `former_mark`."""
+    """Return the `answered` checklist items that the current layout lacks, with their text from an older default one.
+
+    Each text gets the layout's `former_mark`, such as （旧項目）, as a prefix. Returns `[]` if the layout has no such
+    mark.
+    """
     wording = layout["wording"]
     if "former_mark" not in wording:
         return []

@@ -51,9 +51,10 @@ def _sides_of_sentences(records: Sequence[RecordVersion]) -> dict[str, str]:
 
 
 def _fill_items(section: Wording, lines: Sequence[str], waiting: dict[str, str], has_contract: bool) -> list[str]:
-    """Return `lines` with each empty placeholder item replaced by that party's measures, numbered.
+    """Return a paper section's `lines` with each empty list item replaced by numbered data protection measures.
 
-    The measures used are removed from `waiting`. If a party has none, its placeholder stays for the clerk.
+    `waiting` has the measures of each party, the municipality and its contract partner, and those used are removed from
+    it. The heading above an item says whose it is. If that party has none, the empty item stays for the clerk.
     """
     filled = []
     side = _UNKNOWN

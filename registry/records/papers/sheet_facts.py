@@ -31,10 +31,9 @@ _SHEET_FIELDS = {"name": ("activity_name",), "reason": ("purpose",)}
 
 
 def text_from_sheets(key: str, starter: str, layout_code: str, records: Sequence[RecordVersion]) -> str:
-    """Return the initial text of the paper's section `key`, taken from the sheets and put under the headings in
-    `starter`.
+    """Return the initial text of a meeting paper's section `key`, taken from the proposal's `records` (記録票).
 
-    Returns "" if the sheets have nothing that fits those headings.
+    The text is put under the headings in `starter`. Returns "" if the records have nothing that fits those headings.
     """
     kinds = ("out-of-purpose", "provision") if "criterion" in layout_code else layout_code
     sheets = [one for one in records if kind_of(one).code in kinds]
@@ -64,9 +63,10 @@ def text_from_sheets(key: str, starter: str, layout_code: str, records: Sequence
 
 
 def _dates_text(sheet: RecordVersion, key: str) -> str:
-    """Return the sheet's start date or period as text for the section `key`, or its end date if it is an end (終了).
+    """Return a record's (記録票) start date or period as text for a meeting paper's section `key`.
 
-    An end is a copy of the sheet that it ends, whose dates alone would read as a plan.
+    For a version that ends the record (終了), return the end date: its other dates are copied from the version that it
+    ends, and alone would read as a plan.
     """
     if sheet.ends_on:
         return f"{format_date(sheet.ends_on)}で終了"
@@ -78,8 +78,9 @@ def _dates_text(sheet: RecordVersion, key: str) -> str:
 
 
 def _items_used(sheet: WithGrounds) -> str:
-    """Return the sheet's data items, or else its item kinds (記録の種別), which are all that an out-of-purpose use
-    lists.
+    """Return the personal data items that a record (記録票) lists, or else its kinds of data (記録の種別).
+
+    The record of an out-of-purpose use lists only the kinds.
     """
     kinds = [ItemKind(code).short for code in sheet.kinds if code != ItemKind.OTHER]
     return getattr(sheet, "items", "") or "、".join(filter(None, [*kinds, sheet.kinds_other]))

@@ -53,7 +53,7 @@ class PartnerChoices:
         return [self.form[name] for name in (*self.sheets, *self.updates, _RESERVE) if name in self.form.fields]
 
     def validate(self) -> None:
-        """Add a form error unless the office has chosen whether the partner register takes a new name or address.
+        """Add a form error unless the office has chosen whether a partner's stored name or address is to be updated.
 
         If the office links the records to another partner, no choice is needed and choosing the update is an error.
         """

@@ -21,9 +21,9 @@ class AffectedSheet(NamedTuple):
 
 
 def affected_sheets(partner: Partner, day: date, without: Collection[Sheet] = ()) -> list[AffectedSheet]:
-    """Return one sheet for each record of `partner` that is in force, planned or pending.
+    """Return a summary of each record (記録票) in force, planned or pending that names the outside party `partner`.
 
-    The records of the sheets in `without` are left out. The result is not filtered by permission.
+    A record with a version in `without` is left out. The result is not filtered by permission.
     """
     is_current = Q(~Q(valid_to__lte=day), valid_from__isnull=False, is_superseded=False)
     is_pending = Q(valid_from=None, status__in=UNDECIDED)

@@ -43,10 +43,10 @@ def _read_events() -> Events:
 
 
 class PartnerDetailsSource(CopiedFactSource):
-    """Base entry update source for the partner name and address printed on one kind of record.
+    """Base class that finds and updates the records of one kind that print an outside party's old name or address.
 
-    An update adds a change version (変更) from the effective date, without approval. A version that begins on or after
-    that date is edited in place.
+    An update adds an amended version (変更) from the effective date, without approval. A version that begins on or
+    after that date is edited in place.
     """
 
     kind: ClassVar[RecordKind]

@@ -13,8 +13,9 @@ from registry.records.partners.replacements import PartnerChange, changes_partne
 
 
 def with_partners(records: list[RecordVersion]) -> list[Sheet]:
-    """Return the records that have a partner field, except end records, which only repeat the ended
-    record's partner.
+    """Return the records that have a partner field, except those that only terminate another record.
+
+    These just repeat the terminated record's partner.
     """
     return [cast(Sheet, record) for record in records if isinstance(record, WithPartner) and not record.is_end]
 
@@ -30,10 +31,10 @@ def new_partner(sheet: Sheet) -> Partner:
 
 
 def suggested_partner(sheet: Sheet) -> Partner | None:
-    """Return the Partner that the record is linked to unless the office chooses otherwise.
+    """Return the entry of the partner register to which the record is linked by default, such as its contractor.
 
-    The Partner is unsaved if the name is new. Return None if the partner is undecided (未定) or needs no register
-    entry.
+    The Partner is unsaved if the name is new. Return None if the partner is undecided (未定), or if a new name does not
+    look like a single organization.
     """
     if sheet.partner_is_open:
         return None
@@ -81,9 +82,9 @@ def relink_corrected_partner(record: RecordVersion, before: RecordVersion, answe
 
 
 def _correct_partner(partner: Partner, sheet: Sheet, stored: Sheet, write: WriteContext) -> None:
-    """Copy a corrected name or address to the Partner, if only this record uses it and it has no dated changes.
+    """Copy a record's corrected partner name or address to the Partner, if no other record uses that Partner.
 
-    Such a Partner got the mistake from this record.
+    Such a Partner got the mistake from this record. One with a recorded change of its details is left alone.
     """
     values = {}
     if partner.name == stored.partner_name != sheet.partner_name and partner_named(sheet.partner_name) is None:

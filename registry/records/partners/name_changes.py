@@ -50,9 +50,10 @@ class NewDetails(NamedTuple):
 
 
 def new_details(sheet: Sheet, partner: Partner) -> NewDetails | None:
-    """Return the name and address on a change version (変更) that the register lacks for `partner`.
+    """Return the name and address on an amended record (変更) that the partner register lacks for `partner`.
 
-    Return None if nothing is new, or if the version is not a change that keeps `partner`.
+    A partner is the outside party of a record, such as a contractor. Return None if nothing is new, or if `sheet` is
+    not an amendment that keeps the same partner.
     """
     former = cast(Sheet | None, sheet.replaces)
     if former is None or former.partner_id != partner.pk or changes_partner(sheet):
@@ -72,10 +73,10 @@ def new_details(sheet: Sheet, partner: Partner) -> NewDetails | None:
 
 
 def record_partner_change(change: RecordVersion, write: WriteContext) -> None:
-    """Write the new name or address on a change version (変更) to the partner register, if the office chose that.
+    """Copy an outside party's new name or address from an amended record (変更) to the partner register.
 
-    Call it when the change takes effect. If the office was not asked, as in a renewal that only a department head
-    approves, it is notified instead.
+    That is done only if the privacy office chose it. If the office was not asked, as in a renewal that only a
+    department head approves, it is notified instead. Call this when the amendment takes effect.
     """
     sheet = cast(Sheet, change)
     if (partner := _changed_partner(change)) is None or sheet.updates_partner is False:
@@ -101,9 +102,9 @@ def record_partner_change(change: RecordVersion, write: WriteContext) -> None:
 
 
 def sync_partner_change(change: RecordVersion, write: WriteContext) -> None:
-    """Redate the partner's name or address change to the start of the version that caused it.
+    """Move the logged change of a partner's name or address to the start date of `change`, which caused it.
 
-    Undo the name or address change if that version no longer has a start date.
+    `change` is a record's version. If it no longer has a start date, undo the name or address change.
     """
     if (partner := _changed_partner(change)) is None:
         return

@@ -17,7 +17,10 @@ from registry.records.sheets.kinds import OUTSOURCING, RecordKind
 
 @dataclass
 class PartnerPeriodRow:
-    """A row of a partner's history: one period on one record. `sheet` is the period's version nearest to today."""
+    """A period during which an outside party, such as a contractor, was named on one record.
+
+    `sheet` is the record's version within that period that is nearest to today.
+    """
 
     kind: RecordKind
     period: CompanyPeriod

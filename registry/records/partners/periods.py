@@ -27,10 +27,10 @@ _COLUMNS = (
 
 @dataclass(eq=False)
 class CompanyPeriod:
-    """The period during which one company was a record's partner.
+    """The period during which one company was the other party to a record, such as an outsourcing's contractor.
 
-    `versions` are its successive versions in force. `keys` has their primary keys and those of the company's drafts and
-    superseded versions.
+    `versions` are the record's successive versions in force in that period. `keys` has their primary keys and those of
+    the company's drafts and superseded versions.
     """
 
     versions: list[OutsourcingVersion]
@@ -74,7 +74,7 @@ def is_same_partner(one: Sheet, other: Sheet) -> bool:
 
 
 def handover_of(sheet: Sheet) -> Sheet | None:
-    """Return the version with which this version's partner took the record over, or None for the first partner."""
+    """Return the record's first version with the same company as `sheet`, if it took over from another; else None."""
     if not sheet.partner_turn:
         return None
     kind = kind_of(sheet)
@@ -114,7 +114,7 @@ def has_other_names() -> Exists:
 
 
 def company_periods(contracts: Iterable[int | None] | None = None) -> dict[int, list[CompanyPeriod]]:
-    """Return a dict from contract pk to its company periods, oldest first.
+    """Return a dict from outsourcing contract pk to the periods of its successive contractors, oldest first.
 
     Contracts whose versions all have the same partner name are left out. `contracts=None` means all contracts.
     """
@@ -145,13 +145,13 @@ def period_containing(periods: Sequence[CompanyPeriod], version: int | None) -> 
 
 
 def period_on(periods: Sequence[CompanyPeriod], day: date) -> CompanyPeriod | None:
-    """Return the last company period that has begun by `day`, or else the first. Return None if there are none."""
+    """Return the last contractor's period that has begun by `day`, or else the first; None if there are none."""
     begun = [period for period in periods if period.first_day <= day]
     return begun[-1] if begun else next(iter(periods), None)
 
 
 def period_of_fact(periods: Sequence[CompanyPeriod], version: int | None, day: date) -> CompanyPeriod | None:
-    """Return the company period of an entry: the period of its contract `version` if given, else that of `day`."""
+    """Return the contractor's period that a supervision entry belongs to: by its contract `version`, else by `day`."""
     return period_containing(periods, version) if version else period_on(periods, day)
 
 

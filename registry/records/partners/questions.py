@@ -44,9 +44,10 @@ class PartnerChangeField(forms.ChoiceField):
 
 
 def add_partner_question(form: ProjectModelForm, sheet: Sheet) -> bool:
-    """Add the "same or another partner" question to a record's form where it matters, and return whether it was added.
+    """Add to a record's form the question whether an edited partner name means the same company or another.
 
-    If `sheet` is an accepted version, the form is one that starts a change (変更) from it.
+    Return whether it was added, which it is only where the answer matters. If `sheet` is an accepted version, the form
+    is one that starts a change (変更) from it.
     """
     if not (sheet.valid_from or sheet.is_change):
         if has_partner_values(sheet):
@@ -74,16 +75,19 @@ def add_partner_question(form: ProjectModelForm, sheet: Sheet) -> bool:
 
 
 def _earlier_answer(sheet: Sheet, former: Sheet) -> str:
-    """Return the answer that keeps the draft's current partner, or "" if the draft still has the accepted name."""
+    """Return the "same or another partner" answer that a draft change already implies by its saved partner name.
+
+    Return "" if the draft (`sheet`) still has the name of the accepted version (`former`).
+    """
     if is_same_name(sheet.partner_name, former.partner_name):
         return ""
     return _STILL_ANOTHER if changes_partner(sheet) else PartnerChange.SAME
 
 
 def _choices(sheet: Sheet, former: Sheet) -> list[tuple[str, str]]:
-    """Return the choices of the partner question: replaced, renamed or joined by another.
+    """Return the choices for why a record's partner name was edited: replaced, renamed, or joined by another.
 
-    Each names the old partner.
+    Each label names the old partner.
     """
     old = f"「{former.partner_name}」"
     another: tuple[str, str] = (PartnerChange.ANOTHER, f"{old}から別の相手方に替わる（住所などは引き継がない）")
@@ -97,9 +101,9 @@ def _choices(sheet: Sheet, former: Sheet) -> list[tuple[str, str]]:
 
 
 def _may_name_third_partner(form: forms.BaseForm, sheet: Sheet, former: Sheet) -> bool:
-    """Return whether the user changed the name of a draft's replacement partner yet again.
+    """Return whether the user changed the partner's name again in a draft that already replaces the accepted partner.
 
-    The draft's stored partner values may then belong to a different company.
+    The draft's stored partner details, such as the address, may then belong to a different company.
     """
     answer = form.data.get(FIELD)
     if _earlier_answer(sheet, former) != _STILL_ANOTHER or answer in (PartnerChange.SAME, _ADDED):

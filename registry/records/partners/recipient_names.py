@@ -23,9 +23,10 @@ _LISTED = re.compile(r"\s*(?:[(（]?\d+[)）.．\s]|[・①-⑳])?\s*(.+?)\s*(?:
 
 @register
 class RecipientNames(FileSource):
-    """An entry update source that replaces renamed or merged partners in a file's list of regular recipients.
+    """Finds renamed or merged organizations in a personal data file's list of regular recipients.
 
-    Only whole names match. A name inside a sentence or inside another name is treated as free text and left alone.
+    It supplies their new names for a bulk update (変更の一括反映). Only whole names match. A name inside a sentence or
+    inside another name is treated as free text and left alone.
     """
 
     fields, saved_in = ["recipients"], [Partner]
@@ -62,7 +63,7 @@ class RecipientNames(FileSource):
         return self.book.find(name) or self.book.by_pk.get(self.earlier.get(partner_key(name), 0))
 
     def _change(self, partner: Partner, written: str, day: date) -> tuple[Cause, str] | None:
-        """Return the cause and the name that replaces `written` on `day`, or None if `written` is not outdated."""
+        """Return (cause, new name) if a renaming or merger has outdated the name `written` by `day`, else None."""
         heir, since = partner, None
         while heir.successor_id and heir.succeeded_on and heir.succeeded_on <= day:
             heir, since = self.book.by_pk[heir.successor_id], heir.succeeded_on

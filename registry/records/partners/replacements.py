@@ -29,7 +29,7 @@ _TERM = ("contract_from", "contract_to")
 
 
 class PartnerChange(StrEnum):
-    """The user's answer about what an edit of a partner's name means."""
+    """The user's answer on whether an edited partner name means another party, a renaming or a spelling fix."""
 
     ANOTHER = "another"  # the entered name replaces the partner that the draft named
     SAME = "same"  # the partner of the accepted sheet has a new name or address
@@ -37,23 +37,24 @@ class PartnerChange(StrEnum):
 
 
 def partner_fields(kind: RecordKind, without: Sequence[str] = ()) -> list[str]:
-    """Return the names of the record fields whose values are specific to one partner, except those in `without`.
+    """Return the record's fields that are specific to its outside party, such as the contractor, minus `without`.
 
-    Fields that a change (変更) never copies are left out, because they cannot reach another partner.
+    Fields that a new version (変更) never copies are left out, because they cannot reach another party.
     """
     return [name for name in kind.owned_by(Owner.COMPANY) if name not in (*kind.not_copied, *without)]
 
 
 def changes_partner(record: RecordVersion) -> bool:
-    """Return whether the record is a change version (変更) that replaces the partner with another."""
+    """Return whether this record version names a different outside party than the version that it replaces."""
     if not isinstance(record, WithPartner) or record.replaces is None:
         return False
     return not is_same_partner(cast(Sheet, record.replaces), cast(Sheet, record))
 
 
 def partner_change_of(change: RecordVersion) -> PartnerChange:
-    """Return ANOTHER if this change version (変更) replaces the partner, else SAME, to apply it to
-    another record too.
+    """Return ANOTHER if this record version replaces the outside party, such as the contractor, else SAME.
+
+    The result serves to apply the same change to another record.
     """
     return PartnerChange.ANOTHER if changes_partner(change) else PartnerChange.SAME
 
@@ -127,9 +128,10 @@ def _drop_or_restore_values(draft: Sheet, saved: Sheet) -> None:
 
 
 def _partner_turn_after_edit(draft: Sheet, saved: Sheet, answer: str) -> int | None:
-    """Return the edited draft's `partner_turn`: the previous number for the same partner, another for a replacement.
+    """Return the edited draft's `partner_turn`, a number that changes when the record's outside party is replaced.
 
-    Naming an undecided (未定) partner keeps the number. Without an answer, an unknown name counts as another partner.
+    `answer` is the user's PartnerChange; without one, an unknown name counts as another party. Naming a party that was
+    undecided (未定) keeps the number.
     """
     former = cast(Sheet, draft.replaces)
     if former.partner_is_open or is_empty(draft.partner_name):
@@ -194,7 +196,10 @@ def _replace_answers(
 
 
 def _with_answers(version: Sheet, values: Mapping[str, Any], names: Collection[str], source: Sheet) -> dict[str, Any]:
-    """Return the merge `values` with the interview answers for the fields `names` taken from `source`."""
+    """Return `values`, to be copied into `version`, with the questionnaire answers for `names` taken from `source`.
+
+    The key "answers" is left out if the version's answers would not change.
+    """
     answers = _replace_answers(version, values.get("answers", version.answers), names, source.answers)
     others = {name: value for name, value in values.items() if name != "answers"}
     return (
@@ -209,7 +214,10 @@ def labels_of(names: Sequence[str], kind: RecordKind = OUTSOURCING) -> str:
 
 
 def merges_by_partner(change: Sheet, merges: Sequence[Merge]) -> Iterator[Merge]:
-    """Adjust the merges of a change into later versions, so that partner-specific values never cross partners."""
+    """Yield the `merges`, adjusted so that no later version of the record gets another outside party's values.
+
+    Each Merge says which values of the version `change` are copied into one later version.
+    """
     fields = partner_fields(kind_of(change))
     has_left = False
     for version, taken, kept in merges:

@@ -29,9 +29,10 @@ def may_be_named(record: RecordVersion) -> bool:
 
 
 def name_partner(record: Sheet, name: str, address: str, write: WriteContext) -> None:
-    """Set the undecided (未定) partner's name and address on the locked record, and notify the office.
+    """Fill in a partner, such as a contractor, that an accepted record left undecided (未定), and notify the office.
 
-    All versions of the record and of its paired record that await this partner are updated. Raises ValidationError.
+    The record must be locked. All its versions that await this partner are updated, as are those of the outsourcing or
+    system linkage record for the same service. Raises ValidationError.
     """
     if type(record)(partner_name=name).partner_is_open:
         raise ValidationError({"partner_name": "決まった相手方の名称を入力してください。"})

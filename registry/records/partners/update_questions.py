@@ -51,7 +51,7 @@ class PartnerUpdateField(forms.TypedChoiceField):
 
 
 def update_fields(sheets: Sequence[Sheet]) -> dict[str, PartnerUpdateField]:
-    """Return, by field name, an `PartnerUpdateField` for each new partner name or address on the records.
+    """Return form fields, by name, that ask whether to copy a record's new partner name or address to the register.
 
     Records that make the same change to the same partner share a field.
     """

@@ -62,7 +62,10 @@ def _waiting_records(kind: RecordKind) -> Iterator[list[Sheet]]:
 
 
 def _set_turns(versions: Sequence[Sheet], book: PartnerIndex) -> list[list[Sheet]]:
-    """Set `partner_turn` on the versions of one record, without saving, and return them grouped by company."""
+    """Number the successive partner companies of one record, and return its versions grouped by company.
+
+    Versions that name the same company get the same `partner_turn`. Nothing is saved.
+    """
     names = _LegacyNameMatcher(versions, book)
     line = [version for version in versions if version.valid_from and not version.is_superseded]
     turns = count()
@@ -87,9 +90,10 @@ def _set_turns(versions: Sequence[Sheet], book: PartnerIndex) -> list[list[Sheet
 
 
 def _link(versions: Sequence[Sheet], book: PartnerIndex) -> Partner | None:
-    """Link one company's versions to a single Partner, new if necessary, and return it, or None if none applies.
+    """Link the record versions that name one company to a single Partner row, new if necessary, and return it.
 
-    A version that names a company that has since merged keeps that company's own Partner.
+    Return None if no accepted version names a partner, or if an unregistered name is not a single organization's. A
+    version that names a company that has since merged keeps that company's own Partner.
     """
     named = [version for version in versions if version.partner_name.strip() and not version.partner_is_open]
     accepted = [version for version in named if version.status in (*WAITING, *SETTLED)]
@@ -149,9 +153,9 @@ class _LegacyNameMatcher:
 
 
 def _corrected_names(version: Sheet) -> list[str]:
-    """Return the version's names from before a correction (正誤) that meant the same company.
+    """Return the partner names that a record's version had before corrections (正誤), if they meant the same company.
 
-    Releases up to 0.7.0 stored no answer about that, so similar names count as the same company.
+    Releases up to 0.7.0 did not store whether they did, so similar names count as the same company.
     """
     written = version.history.filter(valid_from__isnull=False).order_by().values_list("partner_name", flat=True)
     alike = {name: is_similar_name(name, version.partner_name) for name in written}

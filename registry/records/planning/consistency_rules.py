@@ -35,9 +35,9 @@ _YEAR = timedelta(days=365)
 
 
 class UnlinkedProviders(RecordRule):
-    """A consistency rule that finds out-of-purpose uses with no link to a registered providing activity.
+    """A check that finds out-of-purpose uses (目的外利用) not linked to the registered activity that supplies the data.
 
-    Such a use is missing from the providing activity's pages.
+    Such a use is missing from that activity's pages.
     """
 
     code = "unlinked-provider"
@@ -68,9 +68,9 @@ register(UnlinkedProviders, OUT_OF_PURPOSE)
 
 @register
 class PlannedFiles(Rule):
-    """A consistency rule that finds proposals whose planned personal file must be published but is not registered.
+    """A check that finds proposals whose planned personal information file must be published but is not registered.
 
-    A draft file counts as registered, because it has a task of its own.
+    A file whose registration is still a draft counts as registered, because it has a to-do of its own.
     """
 
     code = "planned-file"
@@ -112,9 +112,10 @@ class PlannedFiles(Rule):
             yield Inconsistency(self, row, words, [], since, [start])
 
     def _sheets(self, proposals: Sequence[Proposal], day: date) -> Iterator[RecordVersion]:
-        """Yield the proposals' live records that have an activity, each annotated with `has_file`.
+        """Yield the proposals' records (記録票) that name a registered activity (業務), annotated with `has_file`.
 
-        `has_file` is whether the activity has a personal file that was created after the proposal.
+        Drafts and records that are withdrawn, rejected, migrated, cancelled or ended by `day` are left out. `has_file`
+        is whether the activity has a personal information file that was created after the proposal.
         """
         links = FileActivity.objects.filter(activity=OuterRef("activity"), is_linked=True)
         links = links.exclude(version__status=FilingStatus.WITHDRAWN)

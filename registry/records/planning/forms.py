@@ -225,7 +225,7 @@ class QuestionsForm(ProjectForm):
         )
 
     def reason_for(self, kind: RecordKind) -> str:
-        """Return the text that explains which answer makes a record of `kind` necessary."""
+        """Return the text that explains which of the user's answers means that a record of `kind` must be filed."""
         if kind.code in self.cleaned_data["kind"]:
             return f"{INTENTIONS[kind.code]}ため"
         if kind is LINKAGE:

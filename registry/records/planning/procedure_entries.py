@@ -26,7 +26,7 @@ class ProcedureEntry(NamedTuple):
 
 
 def activity_entries(versions: Sequence[ActivityVersion]) -> list[ProcedureEntry]:
-    """Return a ProcedureEntry for each activity version, named with the activity number that a record needs."""
+    """Return a link (`ProcedureEntry`) for each activity version, labelled with the activity's number and name."""
     return [
         ProcedureEntry(
             f"{one.activity.number or ''} {one.name}".strip(),
@@ -55,7 +55,7 @@ def file_entries(activity: Activity, proposal: Proposal, user: User) -> list[Pro
 
 
 def work_entries(activity: Activity, user: User) -> list[ProcedureEntry]:
-    """Return entries for the activity's current assessed works (事務) that `user` may view.
+    """Return links to the activity's current `AssessedWork` rows (My Number assessments) that `user` may view.
 
     They are read through the reverse relation, because this app may not import theirs.
     """

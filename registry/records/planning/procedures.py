@@ -57,7 +57,7 @@ def band_for(headcount: int) -> PersonRange:
 
 @dataclass(frozen=True)
 class Plan:
-    """A department's answers to the procedure finder's questions.
+    """A department's answers to the questionnaire that finds which procedures a planned use of personal data needs.
 
     `activity` is None for an unregistered activity, which has only `activity_name`.
     """
@@ -84,7 +84,8 @@ class Plan:
 
 @dataclass(frozen=True)
 class Procedure:
-    """A procedure in another register, with whether it is needed and why.
+    """A further procedure that a use of data may need, such as registering a personal file, with whether it does and
+    why.
 
     `is_needed` is None if the answers do not decide it.
     """
@@ -140,7 +141,10 @@ def _prefilled(
 
 
 def open_sheets(plan: Plan) -> list[tuple[str, str]]:
-    """Return (label, advice) for each record kind that may also be needed because a question was left unanswered."""
+    """Return (label, advice) for the outsourcing and system linkage records that the planned use of data may also need.
+
+    A kind is listed if the question that decides it was left unanswered.
+    """
     questions = [
         (
             OUTSOURCING,
@@ -154,10 +158,10 @@ def open_sheets(plan: Plan) -> list[tuple[str, str]]:
 
 
 def further_procedures(plan: Plan, day: date) -> list[Procedure]:
-    """Return whether, and why, the plan needs each of the three procedures besides its records.
+    """Return whether, and why, a department's planned use of data needs each of three further procedures.
 
-    These are activity registration (業務登録), a personal file (個人情報ファイル) and an assessment
-    (特定個人情報保護評価).
+    These are registering the activity (業務登録), registering a personal file (個人情報ファイル), and a My Number
+    assessment (特定個人情報保護評価).
     """
     activity = plan.activity.activity if plan.activity else None
     found = [_registration(plan), _file(plan, day), _assessment(plan)]
@@ -165,10 +169,10 @@ def further_procedures(plan: Plan, day: date) -> list[Procedure]:
 
 
 def related_procedures(proposal: Proposal, records: Sequence[RecordVersion], day: date) -> list[Procedure]:
-    """Return whether the proposal's planned file must be registered and its My Number (個人番号) use assessed.
+    """Return the procedures that a proposal may also need: registering a personal file, and a My Number assessment.
 
-    Each Procedure is included only if it is relevant, and is judged from the records' current values, however the
-    proposal was created.
+    Each Procedure is included only if it is relevant, and says whether it is needed. This is judged from the records'
+    current values, however the proposal was created.
     """
     sheets, planned = [one for one in records if not one.is_end], proposal.further_procedures
     uses_numbers = any(one.has_number_data or (not one.number_data and "assessment" in planned) for one in sheets)
@@ -183,10 +187,10 @@ def related_procedures(proposal: Proposal, records: Sequence[RecordVersion], day
 
 
 def reviewed_procedures(proposal: Proposal, records: Sequence[RecordVersion], user: User) -> list[Procedure]:
-    """Return `related_procedures` with the entries that their registers already contain.
+    """Return the further procedures that a proposal may need, each with the register entries that exist for it.
 
-    The activity registration (業務登録) started from this proposal comes first, while records still await their link to
-    it.
+    They are those of `related_procedures`. An activity registration (業務登録) started from this proposal comes first,
+    until the proposal's records are linked to that activity.
     """
     related = related_procedures(proposal, records, timezone.localdate())
     waiting = unlinked_groups(proposal, records, user) if proposal.new_activity_id else []
@@ -211,9 +215,10 @@ def persons_of(record: RecordVersion) -> PersonRange:
 def procedure_reminders(
     proposal: Proposal, records: Sequence[RecordVersion], waiting: Sequence[UnlinkedGroup], user: User
 ) -> list[Procedure]:
-    """Return the procedures of which the proposal's page reminds the department.
+    """Return the further procedures that a proposal's page reminds the department to carry out.
 
-    These are the registration of an unregistered activity, and the related procedures that are or may be needed.
+    These are registering an unregistered activity and, if they are or may be needed, registering a personal file and
+    assessing the use of My Number data.
     """
     if proposal.status in (Status.WITHDRAWN, Status.REJECTED, Status.MIGRATED):
         return []
@@ -226,10 +231,10 @@ def procedure_reminders(
 
 
 def _reminder(code: str, record: RecordVersion, namesakes: Sequence[ActivityVersion], user: User) -> Procedure:
-    """Build the reminder for the procedure `code`, with a prefilled link and the entries that already exist.
+    """Build a proposal's reminder to carry out a further procedure, with a prefilled link and any existing entries.
 
-    `namesakes` are the activities that an unlinked record may refer to. One is used as the activity only if it is the
-    only one.
+    `code` is "activity", "file" or "assessment". `namesakes` are the activities that a record without an activity link
+    may refer to. One is used as the activity only if it is the only one.
     """
     proposal = record.proposal
     activity = namesakes[0].activity if len(namesakes) == 1 else record.activity

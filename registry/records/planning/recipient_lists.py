@@ -18,7 +18,9 @@ def _length(record: RecordVersion) -> timedelta | None:
 
 
 def may_be_repeated(record: RecordVersion) -> bool:
-    """Return whether the provision's period has an end and exceeds 31 days, so that it may or may not recur."""
+    """Return whether data is provided to an outside party for a fixed period of over 31 days, so
+    possibly repeatedly.
+    """
     return (length := _length(record)) is not None and length > _ONE_OCCASION
 
 

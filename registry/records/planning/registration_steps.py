@@ -21,9 +21,10 @@ TITLE = "業務登録"
 def registration_steps(
     proposal: Proposal, records: Sequence[RecordVersion], groups: Sequence[UnlinkedGroup], user: User, may: set[str]
 ) -> list[Step]:
-    """Return the proposal page's activity registration steps: one per unlinked activity, or per linkable candidate.
+    """Return the steps on a proposal's page for registering or linking the business activities that its records name.
 
-    Once the proposal's new activity is linked, return one completed step. `may` is the result of `open_actions`.
+    There is one per unlinked activity, or one per registered activity that it may be linked to. Once the proposal's new
+    activity is linked, return one completed step. `may` is the result of `open_actions`.
     """
     if groups:
         return [step for group in groups for step in _steps(proposal, group, user, may)]

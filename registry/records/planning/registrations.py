@@ -28,7 +28,7 @@ HANDED_ON = [status for status in (Status.AWAITING_HEAD, *FINAL) if status not i
 
 @dataclass(frozen=True)
 class UnlinkedGroup:
-    """A group of a proposal's records that name the same activity but lack its link or its number."""
+    """A proposal's records that name the same business activity but lack its foreign key or registration number."""
 
     sheets: Sequence[RecordVersion]
     candidates: Sequence[ActivityVersion]  # matching activities, registered or in progress
@@ -86,9 +86,9 @@ def unlinked_groups(proposal: Proposal, records: Sequence[RecordVersion], actor:
 
 
 def _needs_activity_link(record: RecordVersion) -> bool:
-    """Return whether the record still needs its activity link or number.
+    """Return whether the record still lacks the foreign key to its business activity, or that activity's number.
 
-    A pending change (変更) does not: it gets the link from the version that it replaces.
+    A change (変更) with no effective date yet does not: it gets the link from the version that it replaces.
     """
     is_over = record.valid_to is not None and record.valid_to <= timezone.localdate()
     if record.status in _CLOSED or is_over or record.is_end or (record.is_change and record.valid_from is None):
@@ -124,7 +124,10 @@ def awaits_department(today: date) -> Q:
 
 
 def awaits_office(today: date) -> Q:
-    """Return a filter for proposals with an effective record that lacks the link or number of a registered activity."""
+    """Return a Q for proposals with a record that the privacy office still has to link to a registered activity.
+
+    Only records in force today or later count. A linked record counts too if it lacks its activity's number.
+    """
     registered = ActivityVersion.objects.filter(status=FilingStatus.REGISTERED, valid_to=None)
     # The `IN` lists are evaluated once. The per-record subquery comes last, so it runs only for the few name matches.
     namesake = registered.filter(name=OuterRef("activity_name"), department=OuterRef("proposal__department"))
@@ -136,9 +139,10 @@ def awaits_office(today: date) -> Q:
 
 
 def unnumbered_activities(today: date) -> QuerySet:
-    """Return the registered activities without a number whose effective records therefore show a blank number.
+    """Return the registered business activities that have no number, so that records of theirs show a blank one.
 
-    The result is empty in a municipality that does not number its activities.
+    Only records in force today or later count. The result is empty in a municipality that does not number its
+    activities.
     """
     gaps = (Q(activity__in=sheets.filter(activity_number="").values("activity")) for sheets in _effective_sheets(today))
     gives_numbers = Exists(Activity.objects.filter(number__isnull=False))

@@ -87,7 +87,11 @@ def hand_on_url(user: User, proposal: Proposal, records: Sequence[RecordVersion]
 
 
 class ProposalProgress:
-    """Builds the steps shown on a proposal's page for one user, to whom `actions` and `registrations` also apply."""
+    """Builds the steps shown on a proposal's page for one user.
+
+    `actions` are those that the user may take. `registrations` are further steps, already built for that user, to
+    include in the list.
+    """
 
     def __init__(
         self,

@@ -203,9 +203,9 @@ class ProposalDrafts(Proposals, Drafts):
         return drafts
 
     def tasks(self, items: list[WithAnnotations[Proposal, _Arrival]]) -> list[Task]:
-        """Build the drafts' tasks.
+        """Build a home page task for each draft proposal.
 
-        After its first week, a draft's target is its submission deadline (提出期限), if known.
+        Once a draft is a week old, its task's target date is the proposal's submission deadline (提出期限), if known.
         """
         days = upcoming_deadlines([row for row in items if self._has_had_its_week(row)], self.day)
         tasks = []

@@ -50,7 +50,7 @@ from registry.records.states import Route
 
 
 class RecordRelation(Relation, RecordRule):
-    """A consistency rule that checks one relation (`shape`) for the records of one kind."""
+    """A consistency rule that checks one constraint (`shape`) on the records of one kind, such as outsourcing."""
 
     def __init__(self, kind: RecordKind, name: str, shape: Shape) -> None:
         RecordRule.__init__(self, kind)
@@ -58,10 +58,10 @@ class RecordRelation(Relation, RecordRule):
         self.identity, self.audited_in = kind.identity, AUDITED_IN[kind.code]
 
     def read(self, rows: QuerySet) -> QuerySet:
-        """Prepare the rows for checking, leaving out records whose end is accepted unless the shape covers every
-        version.
+        """Prepare the record versions for checking, leaving out records whose termination has been accepted.
 
-        The filter is not in `rows`, because every step of a proposal would then invalidate the cached result.
+        They stay in if the constraint applies to every version. The filter is not in `rows`, because every step of a
+        proposal would then invalidate the cached result.
         """
         return super().read(rows if self.shape.of_every_version else rows.filter(self.not_ended(date.max)))
 
@@ -82,9 +82,10 @@ class RecordRelation(Relation, RecordRule):
 
 
 class UnconfirmedCategories(RecordRelation):
-    """A consistency rule that finds recent records whose sensitive or My Number data answer is unconfirmed.
+    """A consistency rule that finds recent records that leave open whether they cover sensitive or My Number data.
 
-    Migrated and older records are skipped, because the list column and the yearly safeguards (安全管理措置) count them.
+    Migrated and older records are skipped, because a column of the record list and the yearly safeguards (安全管理措置)
+    count them.
     """
 
     def may_apply(self, row: Version, day: date) -> bool:
@@ -116,7 +117,7 @@ class UndecidedPartner(RecordRelation):
 
 
 class ActivityRelation(FiledRelation):
-    """A consistency rule that checks one relation for activities and reports on the activity's page."""
+    """A consistency rule that checks one constraint on business activities, and reports on the activity's page."""
 
     noun, model, case_field, identity = "業務登録", ActivityVersion, "activity", "activity"
     related = ["department__parent"]
@@ -129,9 +130,9 @@ class ActivityRelation(FiledRelation):
 
 
 class AmongRecipients(Among):
-    """A consistency check that finds files still listing a regular recipient whose provisions have all ended.
+    """A check for personal data files that still list a regular recipient to whom data is no longer provided.
 
-    Only recurring provisions that ended while the file was held count.
+    Only recurring provisions of data (外部提供) that ended while the municipality held the file count.
     """
 
     label = "提供の終了"
@@ -169,10 +170,10 @@ def _records(kind: RecordKind, here: str = "activity", there: str = "activity") 
 
 
 def _handled_sensitive(source: RelatedVersions) -> Answer:
-    """Return the sign that an activity has sensitive data because one of its records from `source` says so.
+    """Return the check condition that an activity handles sensitive data because a record of it in `source` says so.
 
-    The activity keeps the data after the record ends. If it declared the data then or later, its later "no" (なし) is
-    trusted.
+    This holds after the record ends too, because the activity keeps the data. But if the activity declared such data
+    then or later, its later "no" (なし) is trusted.
     """
     declared = ActivityVersion.objects.filter(
         activity=OuterRef(source.there), has_sensitive=True, valid_to__gte=OuterRef("valid_to")

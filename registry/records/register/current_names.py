@@ -63,9 +63,9 @@ def renamed_partner(record: Any) -> str:
 
 
 def _newer_name(printed: str, latest: str, former_names: list[dict[str, str]], day: date) -> str:
-    """Return the partner's name on `day` if `printed` is one of its former names, otherwise "".
+    """Return a partner's name on `day` if the name `printed` on a record is a different, former one; otherwise "".
 
-    A record that the office linked under a name of its own is therefore not outdated.
+    So a record is not reported as outdated merely because the office linked it to a partner with another name.
     """
     now = name_on(latest, former_names, day)
     is_former = any(is_same_name(printed, row["name"]) for row in former_names)
@@ -166,9 +166,9 @@ def with_predecessors(partners: Iterable[Partner]) -> list[Partner]:
 
 
 def related_name_keys(record: Any) -> set[str]:
-    """Return the `partner_key` of every name of every partner that has the same final successor as the record's.
+    """Return the normalized current and former names of the record's partner and of the partners related to it.
 
-    It takes one query.
+    Partners are related if their chains of successors, as after a merger, end in the same partner. It takes one query.
     """
     book = _partner_index([record.partner_id])
     line = list(with_successors(book.by_pk.get(record.partner_id) or book.find(record.partner_name), book))
@@ -189,7 +189,7 @@ def records_with_partners(kind: RecordKind, partners: Collection[Partner]) -> Qu
 
 
 def records_moved_to_successors(partner: Partner) -> list[QuerySet[RecordVersion]]:
-    """Return one QuerySet per kind of the records that switched from `partner` to one of its successors.
+    """Return the records that switched from `partner` to a company that succeeded it, one QuerySet per record type.
 
     The record itself, or the version that it replaces, named `partner` before.
     """

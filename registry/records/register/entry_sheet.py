@@ -23,9 +23,10 @@ _TERM = ("linked_until", "continuing_clause")  # earlier layouts of a linkage do
 def entry_sheet(
     record: RecordVersion, chapters: Sequence[VersionSummary], *, marks_change: bool, confirm_url: str
 ) -> EntrySheet:
-    """Build the record's on-screen sheet, with the answers that it does not print listed below.
+    """Build the on-screen view of a record's printed form (記録票), with the answers that it omits listed below.
 
-    `confirm_url` is where the reader can answer a data category that is unconfirmed (未確認).
+    `confirm_url` is where the reader can settle whether the record has a category of data, if that is still unconfirmed
+    (未確認).
     """
     entry = EntrySheet(record, chapters, tables=row_tables(record))
     entry.read(kind_of(record).sheet_code, version_before(record) if marks_change else None)
@@ -52,9 +53,10 @@ def _fields(record: RecordVersion, printed: dict[str, str], confirm_url: str) ->
 
 
 def _choices(record: RecordVersion, printed: Collection[str]) -> Iterator[SheetLine]:
-    """Yield a line for each multiple-choice answer that appears nowhere else on the page.
+    """Yield a line for each of the record's multiple-choice answers that appears nowhere else on its page.
 
-    A choice that writes a sentence is shown in that sentence's field. An unconfirmed (未確認) choice writes none.
+    An answer that generates a sentence is already shown in that sentence's field. An "unconfirmed" (未確認) answer
+    generates none.
     """
     for question in all_questions(record):
         is_known = stored_answers.UNKNOWN.isdisjoint(question.answer(record))

@@ -60,9 +60,9 @@ class LapsedRecords(RecordRule):
             yield misfit
 
     def audit_registers(self, row: RecordVersion) -> Iterator[str]:
-        """Yield the audit register under which the finding is listed, except for an out-of-purpose use.
+        """Yield the register under which an audit's preliminary check lists this expired record.
 
-        An audit's precheck already lists expired uses on its own.
+        Yield nothing for an out-of-purpose use (目的外利用), because that check already lists expired ones on its own.
         """
         if self.kind is not OUT_OF_PURPOSE:
             yield self.audited_in

@@ -10,10 +10,10 @@ from registry.records.sheets.kinds import OUT_OF_PURPOSE, RecordKind
 
 
 def may_be_outdated(kind: RecordKind) -> Q:
-    """Return a filter for the records with a source (activity, department, partner or earlier version) that has
-    changed.
+    """Return a filter for the records whose copied values may be outdated, because their origin has changed.
 
-    It must match every record in which `facts.outdated` finds something.
+    They are copied from an activity, department, partner or earlier version. The filter must match every record in
+    which `facts.outdated` finds something.
     """
     found, history = Q(), kind.model.history
     for copy, original in (("pk", "replaces"), ("replaces", "replaces__replaces")):

@@ -43,10 +43,10 @@ _FROM_REGISTERS = NAMES - {"activity_number"} | {"partner_name", "partner_addres
 
 
 def outdated(sheets: Sequence[RecordVersion], day: date, moment: datetime = NOW) -> list[Values]:
-    """Return, for each record, a dict from its outdated fields to their new values.
+    """Return, for each record, {field: new value} for the values that it copied from a source that has since changed.
 
-    The records are all of one kind, and may be unsaved. Only data entered by `moment` counts. It takes at most five
-    queries.
+    The sources are other registers and earlier versions. The records are all of one kind, and may be unsaved. Only data
+    entered by `moment` counts. It takes at most five queries.
     """
     firsts = [first_day(sheet, day) for sheet in sheets]
     if not any(firsts):
@@ -88,7 +88,7 @@ def apply_new_values(sheet: RecordVersion, values: Values) -> None:
 
 
 def require_current(sheets: Sequence[RecordVersion]) -> None:
-    """Raise FactsChanged if any record that has no effective date yet contains outdated values."""
+    """Raise FactsChanged if a record without an effective date has a copied value, such as a name, that is outdated."""
     for sheet in (one for one in sheets if one.valid_from is None):
         if found := changes(sheet, outdated([sheet], timezone.localdate())[0]):
             url = reverse("refresh_record", args=[kind_of(sheet), sheet.pk])
@@ -108,7 +108,11 @@ def retitled(title: object, old: object, new: object) -> str:
 
 
 def first_day(sheet: RecordVersion, day: date) -> date | None:
-    """Return the record's first day, whose facts it is compared with, or None if the record is not compared."""
+    """Return the record's first day, as of which its copied values are checked, or None if it is not checked.
+
+    An end record is not checked, nor is an undecided one that began over a year before `day`, unless it has an
+    effective date.
+    """
     first: date | None = None if sheet.is_end else kind_of(sheet).period(sheet)[0]
     return sheet.valid_from or (first if first and first > day - RECENT else None)
 
@@ -183,9 +187,11 @@ class _Sources:
         return writes[-1]
 
     def _inherited(self, sheet: RecordVersion, name: str, moment: datetime) -> object:
-        """Return the value that the field should have, following corrections of the version that it was copied from.
+        """Return the value that a record's field should have if the version that it was copied from was since
+        corrected.
 
-        It also looks past an intermediate version that has not taken the correction.
+        Otherwise return the field's own value. It also looks past an intermediate version that has not taken the
+        correction.
         """
         value, pk, source = getattr(sheet, name), sheet.pk, _original(sheet)
         while present := self.sheets.at(source, moment):
@@ -242,9 +248,11 @@ class _Sources:
                 yield field, present
 
     def _unit(self, filed: int, versions: list[Row], day: date, moment: datetime) -> Row | None:
-        """Return the history row of the department that has the record on `day`.
+        """Return the history row of the department that owns a record on `day`, following transfers and
+        reorganizations.
 
-        Return None if the department was abolished, or was split and no activity decides the successor.
+        `filed` is the id of the department on the record, and `versions` are those of its activity. Return None if the
+        department was abolished, or was split and no activity decides the successor.
         """
         ties = self.successions.all_at(self.successions.rows, moment)
         if not self._line({filed}, ties).isdisjoint(one.department_id for one in versions):

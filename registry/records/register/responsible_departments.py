@@ -47,7 +47,10 @@ def with_holders(rows: QuerySet, day: date) -> QuerySet:
 
 
 def transfer_mark(record: RecordVersion, day: date) -> str:
-    """Return the note printed above a record that names its departments after a transfer, or "" if none has changed."""
+    """Return the note printed above a record (記録票) that names the departments to which it has been transferred.
+
+    Return "" if no department has changed as of `day`.
+    """
     sides = {"所管課": _new_holder(record, day), "提供する課": _new_provider(record, day)}
     moved = "、".join(f"{side}：{name}" for side, name in sides.items() if name)
     return f"移管後の{moved}（{format_date(day)}現在）" if moved else ""
@@ -74,10 +77,10 @@ def _new_provider(record: RecordVersion, day: date) -> str | None:
 
 
 def _department_of_activity(link: str, owner: Coalesce | OuterRef, filer: F, day: date) -> Func:
-    """Return an expression for the department that has the record's linked activity on `day`.
+    """Return an expression for the department that on `day` runs the activity (業務) in a record's field `link`.
 
-    A record whose department never had the activity stays with the filing department. A future record counts from its
-    first day.
+    If the department `owner` never ran that activity, the result is `filer`, the department that filed the record, or
+    its successor. For a future record, its first day is used instead of `day`.
     """
     versions = ActivityVersion.objects.filter(
         Q(valid_from__lte=day) | Q(valid_from__lte=OuterRef("valid_from")),

@@ -20,16 +20,20 @@ from registry.records.sheets.values import has_change_line
 
 
 def update_period_began(change: RecordVersion) -> None:
-    """Set a dated change's `period_began` from the version that it replaces. Does not save.
+    """Set `period_began` on a mid-period change to a record (記録票): the day that its running period began.
 
-    Call it after the change's date, its company or that version has changed.
+    The day comes from the version that the change replaces. Does not save. Call it after the change's date, its company
+    or that version has changed.
     """
     if isinstance(change, WithPeriod) and change.change_kind == ChangeKind.DATED:
         change.period_began = _running_start(change, change.period_from or change.continues_from)
 
 
 def carry_period(record: RecordVersion, write: WriteContext) -> None:
-    """Copy the record's current first day into `period_began` of the later changes within its period, and save them."""
+    """Copy a record version's first day to the later changes within the same period, and save them.
+
+    They store it as `period_began`, the day that their running period began.
+    """
     if not isinstance(record, WithPeriod):
         return
     for change in kind_of(record).model.objects.filter(Q(replaces=record), ~Q(period_began__start="")):

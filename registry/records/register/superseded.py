@@ -15,9 +15,10 @@ def current_version[Sheet: RecordVersion](record: Sheet) -> Sheet:
 
 
 def filed_against(record: RecordVersion) -> RecordVersion | None:
-    """Return the version that the record was filed as a change to, or None for a first version.
+    """Return the earlier version that this version of a record (記録票) was filed to change, or None for a first one.
 
-    A superseded record's `replaces` has since been repointed, so its original is read from the history.
+    If this version was itself replaced from its first day (`is_superseded`), its `replaces` has been repointed, so the
+    original value is read from the history.
     """
     if not (record.is_superseded and record.is_change):
         return cast(RecordVersion | None, record.replaces)
@@ -27,9 +28,10 @@ def filed_against(record: RecordVersion) -> RecordVersion | None:
 
 
 def version_before(record: RecordVersion) -> RecordVersion | None:
-    """Return the previous version in the record's list of versions, or None if there is none.
+    """Return the previous version in the list of a record's (記録票) versions, or None if there is none.
 
-    For a pending or superseded version, which is not listed, return the version that it was filed against.
+    A version that is pending, or was replaced from its first day, is not listed. For it, return the version that it was
+    filed to change.
     """
     if record.valid_from is None or record.is_superseded:
         return filed_against(record)

@@ -24,7 +24,10 @@ AHEAD = 366  # how many days ahead the calendar shows the ends of periods
 
 
 class Endings(TaskSource):
-    """A task source for records whose period ends soon. A department answers for each of its own; no page lists all."""
+    """To-dos that ask a department whether each of its records (記録票) whose period ends soon will continue.
+
+    No page lists them all.
+    """
 
     kind: RecordKind
     probe_days: int
@@ -74,8 +77,9 @@ class Endings(TaskSource):
         return super().own_rows().exclude(self._is_in_renewal())
 
     def _is_in_renewal(self) -> Q:
-        """Return a filter for the yearly contracts, or their linkages, that the renewal table covers as
-        a single task.
+        """Return a Q for the contracts, or their system linkages (電算結合), that are due for the yearly renewal.
+
+        The renewal (年度更新) has a single to-do for all of them.
         """
         if not (self.counted_in and self.kind in (OUTSOURCING, LINKAGE) and features.is_on("renew_contracts")):
             return Q(pk__in=[])
@@ -112,9 +116,9 @@ class Endings(TaskSource):
 
 
 class EndingsToAsk(Endings):
-    """The task source behind continuation reminders (継続の確認) for records whose period ends soon.
+    """The to-dos behind the reminders that ask whether a record whose period ends soon will continue (継続の確認).
 
-    They go to everyone who may answer, including heads, unless a change (変更) is in progress.
+    They go to everyone who may answer, including department heads, unless a change (変更) of the record is in progress.
     """
 
     actions = ("answer_ending",)

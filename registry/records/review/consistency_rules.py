@@ -28,10 +28,10 @@ def _goes_on(day: date) -> Q:
 
 
 class MissingSheets(RecordRule):
-    """A consistency rule that finds accepted records whose answer `choice` requires a missing record of kind `called`.
+    """A rule that finds accepted records whose answer `choice` calls for a record of kind `called` that is missing.
 
-    Only the selected choice counts. The keywords of check F13 are a hint for a reader, and would raise false alarms
-    here.
+    Only the selected choice counts. The keywords that the pre-submission check F13 looks for are a hint for a reader,
+    and would raise false alarms here.
     """
 
     label = "必要な記録票なし"

@@ -12,9 +12,10 @@ def is_suggested_title(proposal_title: str) -> bool:
 
 
 def contract_title(proposal_title: str) -> str:
-    """Return the contract subject for a proposal title: a suggested title's list of kinds is reduced to outsourcing.
+    """Return the title (件名) for a new outsourcing record, given its proposal's title.
 
-    Any other title is returned unchanged.
+    If the application suggested that title, its closing list of record kinds is replaced by "outsourcing" alone. Any
+    other title is returned unchanged.
     """
     if is_suggested_title(proposal_title):
         return f"{proposal_title.rpartition(_JOINT)[0]}{_JOINT}{OUTSOURCING.short}"

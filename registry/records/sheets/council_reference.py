@@ -9,8 +9,10 @@ from registry.records.states import Route, Status
 
 
 def bracket_values(record: Any) -> dict[str, bool]:
-    """Return, for the record's two council brackets, whether each is filled in or a consultation (諮問)
-    will fill it.
+    """Return whether the printed record has a council date or consultation number (諮問番号) to show in brackets.
+
+    `has_council` is for the original record and `has_change_council` for its change. Each is also true if a submitted
+    consultation (諮問) will supply them.
     """
     of_change = record.is_change and hasattr(record, "change_council_date")
     change = hasattr(record, "change_council_date") and (
@@ -26,8 +28,9 @@ def _is_consulted(record: RecordVersion) -> bool:
 
 
 def shows_bracket(values: Values, layout: Mapping[str, Any], name: str = "council") -> bool:
-    """Return whether the sheet prints the council bracket `name`.
+    """Return whether the printed record shows the brackets for the council's date and consultation number.
 
-    The ordinance's forms print it even when empty; a layout with `omits_empty_brackets` does not.
+    `name` is "council" or "change_council". The ordinance's forms print them even when empty; a layout with
+    `omits_empty_brackets` does not.
     """
     return bool(values.get(f"has_{name}")) or not layout["wording"].get("omits_empty_brackets")

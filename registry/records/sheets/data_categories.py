@@ -25,9 +25,9 @@ def items_of(record: Any) -> str:
 
 
 def suggestions(record: Any) -> dict[str, str]:
-    """Return a dict from data category field to a hint sentence, where something suggests the answer "included" (含む).
+    """Return {field name: hint} for the record's sensitive data and My Number questions whose answer seems to be yes.
 
-    It takes one query, for the record's activity.
+    The hints come from the data that the record and its activity list. It takes one query, for the activity.
     """
     items, activity = items_of(record), _activity_of(record)
     found = {}

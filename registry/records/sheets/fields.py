@@ -8,7 +8,10 @@ from enum import Enum, auto
 
 
 class Owner(Enum):
-    """What a field's value is specific to, which decides the other records that it may be copied to."""
+    """What a record (記録票) field's value is specific to, such as one activity or one outside party.
+
+    This decides which other records the value may be copied to.
+    """
 
     ACTIVITY = auto()  # differs between a proposal's records for different activities
     PLAN = auto()  # may be shared by all records of a proposal

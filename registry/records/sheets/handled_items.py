@@ -5,8 +5,9 @@ from registry.records.review.checks.items import Item, missing, read_items, rece
 
 
 def with_received(items: str, linkage: LinkageVersion) -> str:
-    """Return a contractor's `items` with an extra line for any items that the linkage only receives and
-    `items` lacks.
+    """Return a contractor's list of data items, adding any missing ones that a system linkage (電算結合) only receives.
+
+    They go on a new line. An empty list stays empty.
     """
     lacking = missing(_only_received(linkage), read_items(items).all)
     if not items or not lacking:
@@ -15,7 +16,7 @@ def with_received(items: str, linkage: LinkageVersion) -> str:
 
 
 def without_received(items: str, linkage: LinkageVersion) -> str:
-    """Return a contractor's `items` without those that the linkage receives but does not send."""
+    """Return a contractor's list of data items without those that a system linkage (電算結合) only receives."""
     received = _only_received(linkage)
     lines = []
     for line in items.split("\n"):

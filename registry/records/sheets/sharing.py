@@ -19,16 +19,19 @@ def are_of_two_activities(one: RecordVersion, other: RecordVersion) -> bool:
 
 
 def are_of_one_service(linkage: RecordVersion, contract: RecordVersion) -> bool:
-    """Return whether the linkage and the contract name the same partner and activity, and neither is an end record."""
+    """Return whether a system linkage (電算結合) and an outsourcing record name the same partner and activity.
+
+    Returns False if either one records the end of its arrangement.
+    """
     if linkage.is_end or contract.is_end:
         return False
     return not differing_fields(linkage, contract, ["partner_name", "activity_name"])
 
 
 def shares_counterpart(source: RecordVersion, other: RecordVersion) -> bool:
-    """Return whether `other` has the same counterpart as `source`, or is for another activity and has none yet.
+    """Return whether the records name the same other party, or `other` names none yet and is for another activity.
 
-    The counterpart is the partner or the providing activity.
+    The other party is the outside partner, or the activity that provides the data.
     """
     names = kind_of(source).counterpart
     is_open = all(is_empty(other.serializable_value(name)) for name in names)

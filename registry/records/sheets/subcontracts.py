@@ -24,9 +24,9 @@ class SubcontractsCell(str):
 
 
 def with_consent_labels(values: Values, layout: Mapping[str, Any]) -> Values:
-    """Return `values` with the layout's label before each consent date in the subcontracts cell.
+    """Return an outsourcing form's `values` with a label before each date on which a subcontract was permitted.
 
-    The layouts of sheets submitted earlier have no such label.
+    The label comes from the print `layout`. The layouts of forms submitted earlier have no such label.
     """
     cell = values.get("subcontracts")
     if not isinstance(cell, SubcontractsCell):

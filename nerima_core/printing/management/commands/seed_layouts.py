@@ -10,7 +10,10 @@ from nerima_core.printing.layouts import reword_layouts, seed_layouts
 
 
 class Command(ProjectCommand):
-    """The command that creates and updates the default layouts. Exit code 0 means that every sheet has its layouts."""
+    """Loads the default layouts (様式) of printed forms and updates them.
+
+    Exit code 0 means that every form has them.
+    """
 
     help = "新しい様式の版を登録します。自治体が編集した文言は変更しません。何度実行しても結果は同じです。"
 

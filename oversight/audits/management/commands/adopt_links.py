@@ -20,9 +20,9 @@ SHOWN = 200
 
 
 class Command(ProjectCommand):
-    """The command that lists or adopts audit trail links signed with a wrong key. It writes only if --key is given.
+    """The command that lists the audit trail entries signed with a wrong key, or with --key accepts them as genuine.
 
-    Exit codes: 0 listed or adopted, 1 rejected, 2 usage error.
+    It writes only if --key is given. Exit codes: 0 listed or accepted, 1 rejected, 2 usage error.
     """
 
     help = (

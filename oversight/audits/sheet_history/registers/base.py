@@ -52,7 +52,9 @@ class RegisterEntry[Version: VersionModel](ABC):
 
     @abstractmethod
     def fields(self, shown: Version) -> list[TracedField]:
-        """Return the entry's traced fields, each with its cell on the sheet of the version `shown`."""
+        """Return the fields that the entry's change history follows, each with its cell on the printed
+        form of `shown`.
+        """
 
     @abstractmethod
     def content_url(self, version: Version) -> str:
@@ -73,7 +75,9 @@ class RegisterEntry[Version: VersionModel](ABC):
         return str(version)
 
     def requests(self, actions: set[str]) -> list[ApprovedRequest]:
-        """Return the approved requests, such as plan changes, behind the `actions` found in the entry's history."""
+        """Return the approved requests, such as to move a planned date, that led to `actions` in the
+        entry's history.
+        """
         if actions.isdisjoint(PLAN_ACCEPTANCES):
             return []
         key = timeline_of(self.versions[0]).key(self.versions[0])

@@ -67,10 +67,10 @@ class FiledEntry[Filed: FiledVersion](RegisterEntry[Filed]):
         return sent
 
     def _filled_by(self, key: str) -> frozenset[str]:
-        """Return the names of the fields that the question `key` fills.
+        """Return the names of the activity's or file's fields that the questionnaire's question `key` fills.
 
-        A comment on an unprinted answer is stored under its question. The question on how data is kept (保有の方法)
-        also fills the media field (記録の媒体).
+        A reviewer's comment on an answer that is not printed is stored under its question. The question on how data is
+        kept (保有の方法) also fills the media field (記録の媒体).
         """
         names = {field.name for field in self.declared if field.question == key}
         return frozenset(names | {"media"} if key == "keeping" else names)

@@ -56,7 +56,7 @@ class FileEntry(FiledEntry[PersonalFileVersion]):
 
 
 def _columns_as_printed(shown: PersonalFileVersion) -> Iterator[TracedField]:
-    """Yield the file's traced columns, each mapped to the cell in which the sheet of `shown` prints it.
+    """Yield the fields in a personal information file's change history, each with its cell on the form of `shown`.
 
     The public file entry (単票) does not print a withheld part, so that part gets no cell and its author is not
     credited there.

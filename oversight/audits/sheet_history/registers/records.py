@@ -31,7 +31,7 @@ _OF_EACH_VERSION = ("changed_on", "contract_number", "clauses_signed_on")
 
 
 class RecordEntry(RegisterEntry[RecordVersion]):
-    """The change history's access to one record (記録票).
+    """The adapter that gives the change history page the history rows and fields of one record (記録票).
 
     `versions` must come from `records.register.record_history.visible_versions`.
     """

@@ -29,7 +29,7 @@ class Command(ProjectCommand):
         parser.add_argument("--format", choices=["json", "table"], default="json", help="出力形式（初期値: json）")
 
     def handle(self, *args: Any, **options: Any) -> None:
-        """Print the year's board, with the sections in organizational order."""
+        """Print each section's status in the year's security duties, as JSON or a table, in organizational order."""
         today = timezone.localdate()
         year, error = requested_year(str(options["year"]), today)
         if year is None:

@@ -11,9 +11,9 @@ COMPANY = "contract_version"
 
 
 class CompanyField(forms.TypedChoiceField):
-    """A choice among the companies that have had a contract.
+    """A choice among the successive contractors of one outsourcing.
 
-    It cleans to the first version of the chosen company's period, which a later renewal does not change.
+    It cleans to the first record version of the chosen contractor's period, which a later renewal does not change.
     """
 
     def __init__(self, periods: Sequence[CompanyPeriod], *, required: bool = False) -> None:

@@ -32,7 +32,7 @@ def _consent_field(row: dict[str, str]) -> forms.Field:
 
 
 class ContractForm(StepForm):
-    """The form for entering contract details after acceptance.
+    """The form for entering an outsourcing's contract details after the privacy office has accepted its record.
 
     It takes the fields in `names` from the record's form.
     """

@@ -32,10 +32,11 @@ _LINKAGE = "linkage"
 
 
 class RenewalRow(NamedTuple):
-    """One contract's row in the renewal table.
+    """One contract's row in the yearly renewal table.
 
-    `missing` names the required fields that its migrated sheet lacks, and that the next sheet would lack too.
-    `with_linkage` is the checkbox for including the paired linkage, or None if there is no such linkage.
+    `missing` names the required fields that its record lacks, having come from the former register, and that the
+    renewed record would lack too. `with_linkage` is the checkbox for including the same service's computer link
+    (電算結合) record, or None if there is none.
     """
 
     contract: Contract
@@ -127,8 +128,9 @@ class RenewalForm(ProjectForm):
             )
 
     def _compare_rows(self) -> None:
-        """Detect whether the table's rows or facts changed since the page was opened, and give new rows
-        their defaults.
+        """Detect whether the contracts listed for renewal, or their contents, changed since the page was opened.
+
+        A contract that has appeared since then gets its default values in the submitted data.
         """
         sent = {key for key in self.data if key.startswith("choice_")}
         shown = {field_key("choice", one.record.pk): one.record.pk for one in self.contracts}
@@ -145,7 +147,7 @@ class RenewalForm(ProjectForm):
         self.data = data
 
     def clean(self) -> dict[str, Any]:
-        """Reject the form if its rows or facts changed since the user opened the page."""
+        """Reject the form if the contracts listed for renewal, or their contents, changed since the page was opened."""
         if self.has_other_rows:
             raise forms.ValidationError(
                 "この画面を開いた後に、対象の契約が変わりました。表を確認して、もう一度操作してください。"
@@ -159,9 +161,9 @@ class RenewalForm(ProjectForm):
         return self.cleaned_data
 
     def _require_own_choices(self) -> None:
-        """Add an error to each row that has no choice although a new contract may be replacing it.
+        """Add an error to each contract that is left to renew by default although a new one may be replacing it.
 
-        Renewing such a contract by default would put two companies in force for one job.
+        Renewing such a contract would put two companies in force for one job.
         """
         for pk, successor in self.successors.items():
             key = field_key("choice", pk)

@@ -43,9 +43,9 @@ def has_contract(record: RecordVersion) -> bool:
 
 
 def empty_contract_fields(record: RecordVersion, names: Iterable[str] = (*SIGNING, *ENDING)) -> list[str]:
-    """Return the fields in `names` that are still empty on the record.
+    """Return the contract detail fields in `names` that are still empty on an outsourcing record.
 
-    Only these may be filled in. An approved value needs a change (変更) or a correction (正誤).
+    Only these may be filled in directly. Altering an approved value needs a formal change (変更) or correction (正誤).
     """
     return [name for name in names if is_empty(getattr(record, name))]
 

@@ -31,9 +31,10 @@ _TERM = ("period_from", "period_to", "continues_from", "contract_from", "contrac
 
 
 def next_versions(lines: Sequence[RenewalLine], proposal: Proposal) -> list[tuple[RenewalLine, RecordVersion]]:
-    """Return (line, unsaved sheet) pairs for the next term: first the contracts, then their linkages.
+    """Return (line, unsaved record) pairs for the next term of each contract in a yearly renewal.
 
-    Each sheet has the facts that apply on its first day.
+    The outsourcing records come first, then the system linkages renewed with them. Names and other values copied from
+    the registers are those of each record's first day.
     """
     contracts = [(line, _next_contract(line, proposal)) for line in lines]
     linkages = [(line, _next_linkage(line, proposal)) for line in lines if line.takes_linkage]
@@ -54,9 +55,9 @@ def _next_contract(line: RenewalLine, proposal: Proposal) -> RecordVersion:
 
 
 def _write_term(sheet: OutsourcingVersion, line: RenewalLine) -> None:
-    """Set the line's new term and contract number on the sheet. Does not save.
+    """Copy the new contract period and number from a yearly renewal's `line` to the outsourcing record, without saving.
 
-    A record that has no end, or ends after the new term, keeps that end.
+    A record that has no end, or ends after the new period, keeps that end.
     """
     first = cast(date, line.starts_on)
     last = cast(date, line.ends_on)
@@ -78,7 +79,10 @@ def _next_linkage(line: RenewalLine, proposal: Proposal) -> RecordVersion:
 
 
 def draft_change(line: RenewalLine, actor: User, action: str) -> None:
-    """Create the draft proposal and the new term's sheets for a line marked as a change. The caller saves the line."""
+    """Create a draft proposal with the next term's records, for a contract that is renewed with changes.
+
+    `line` is that contract's row in the yearly renewal. The caller saves it.
+    """
     batch = line.batch
     proposal = Proposal(title=f"{str(line)[:190]}（変更）", department=batch.department, token=uuid4())
     proposal.written_by = batch.written_by
@@ -89,7 +93,7 @@ def draft_change(line: RenewalLine, actor: User, action: str) -> None:
 
 
 def sync_line_draft(line: RenewalLine, saved: RenewalLine, actor: User) -> None:
-    """Create, update or withdraw the line's draft proposal to match the line.
+    """Create, update or withdraw the draft proposal for one contract of a yearly renewal, to match its edited `line`.
 
     `saved` is the line before the edit. The caller saves the line.
     """
@@ -118,9 +122,9 @@ def sync_line_draft(line: RenewalLine, saved: RenewalLine, actor: User) -> None:
 
 
 def discard_draft(line: RenewalLine, actor: User, action: str, reason: str = "") -> None:
-    """Withdraw the line's draft proposal and detach it from the line. The caller saves the line.
+    """Withdraw the draft proposal for one contract of a yearly renewal, and detach it from `line` without saving that.
 
-    A proposal that has left the batch, for example by a transfer, is detached but not withdrawn.
+    A proposal that has left the renewal, for example by a transfer, is detached but not withdrawn.
     """
     if line.proposal is not None and lines_with_batch_drafts().filter(pk=line.pk).exists():
         move(lock_proposal(line.proposal), Status.WITHDRAWN, actor=actor, action=action, reason=reason)
@@ -129,7 +133,7 @@ def discard_draft(line: RenewalLine, actor: User, action: str, reason: str = "")
 
 
 def new_term_errors(line: RenewalLine) -> Iterator[tuple[str, str]]:
-    """Yield (field name, message) for each error in the line's new term."""
+    """Yield (field name, message) for each error in the new contract period entered on a yearly renewal's `line`."""
     first = line.starts_on
     last = line.ends_on
     if first is None:

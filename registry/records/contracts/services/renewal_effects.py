@@ -69,10 +69,10 @@ class RenewalEffects:
                 raise DomainError(f"「{line}」は更新できないため、差し戻してください。{refusal}") from refusal
 
     def _end(self, lines: Sequence[RenewalLine]) -> None:
-        """End the lines' contracts and linkages.
+        """End the contracts on the renewal's `lines`, and the system linkages (電算結合) that go with them.
 
-        A record that ends with its contract simply expires. For the others, an end is submitted straight to the office,
-        because it is already complete and approved.
+        A record whose last day is already the line's simply expires. For the others, a proposal to end them goes
+        straight to the privacy office, because it is already complete and approved.
         """
         outlasting = []
         for line in lines:

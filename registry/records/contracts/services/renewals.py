@@ -57,7 +57,10 @@ class RenewalInput:
 def renew_contracts(
     department: Department, *, marks: Mapping[int, RenewalInput], lock: int, actor: User, late_reason: str = ""
 ) -> RenewalBatch:
-    """Save `marks`, keyed by record pk, in the department's draft renewal batch. Raises DomainError, StaleEdit."""
+    """Save the choice to renew, change or end each contract in the department's draft of the yearly renewal.
+
+    `marks` has the input, keyed by record pk. Raises DomainError, StaleEdit.
+    """
     rules.require(actor, "renew_contracts", department)
     one_at_a_time(department)
     today = timezone.localdate()

@@ -29,9 +29,9 @@ def _may_read(user: User, stored: StoredFile) -> bool:
 def attach_supervision_file(
     entry: SupervisionEntry, *, upload: Upload, actor: Actor, title: str = ""
 ) -> SupervisionFile:
-    """Attach an upload to the supervision entry. If the same content is already attached, return that attachment.
+    """Attach an upload to the record of a contractor's supervision (監督の記録), and return the attachment.
 
-    Raises FileRefused, ValidationError.
+    If the same content is already attached, that attachment is returned. Raises FileRefused, ValidationError.
     """
     entry = lock_and_authorize(entry, actor, "attach_supervision_file")
     digest = sha256(upload.content).hexdigest()

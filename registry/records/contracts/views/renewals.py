@@ -93,9 +93,10 @@ class RenewContractsView(ServiceFormView):
 
     @transaction.atomic
     def perform(self, form: Any) -> RenewalBatch:
-        """Save the table, then open a draft, request approval or approve, depending on the button pressed.
+        """Save the choices for the yearly contract renewal, then take the next step that the pressed button asks for.
 
-        Nothing is saved unless that second step succeeds too.
+        That step opens a contract's draft, requests approval, or approves as the head. Nothing is saved unless it
+        succeeds too.
         """
         batch: RenewalBatch = super().perform(form)
         if form.opened:
@@ -163,8 +164,10 @@ class ApproveRenewalView(PaperApprovalMixin, ActionView):
         return lines
 
     def get_shown_rows(self) -> list[Model]:
-        """Return the batch, its lines' records and linkages, and their drafts: the rows from which the new sheets are
-        made.
+        """Return the rows from which the renewed versions are made.
+
+        They are the renewal batch, its contracts, their paired computer link (電算結合) records, and any drafts of
+        changes.
         """
         sheets = [sheet for line in self.lines for sheet in (line.record, line.linkage) if sheet]
         drafts = [sheet for line in self.lines if line.draft for sheet in line.draft.proposal.records()]
@@ -227,7 +230,7 @@ class UndoRenewalView(RemaindersMixin, RenewalStepView):
 
     @cached_property
     def line(self) -> RenewalLine | None:
-        """The line selected by `?line=`, whose renewal alone is undone. None means the whole batch."""
+        """The one contract, selected by `?line=`, whose yearly renewal is undone. None means the whole batch."""
         asked = self.request.GET.get("line")
         return None if asked is None else get_object_or_404(self.object.lines, pk=parse_pk(asked) or 0)
 
@@ -239,9 +242,9 @@ class UndoRenewalView(RemaindersMixin, RenewalStepView):
         )
 
     def get_scope(self) -> Scope:
-        """Return the rows that the undo affects: the batch and its renewed sheets.
+        """Return the rows that undoing a yearly renewal affects: the batch and the record versions that it renewed.
 
-        Changes and ends that the office has accepted are not undone, and are passed as `near`.
+        Proposals in the batch that change or end a contract instead are not undone, and are passed as `near`.
         """
         lines = [self.line] if self.line else self.object.lines.select_related("proposal", "record")
         renewed = [line for line in lines if line.choice == RenewalChoice.RENEW]

@@ -18,7 +18,10 @@ class PartnerStepView(ServiceFormView):
     list_page = ("相手方の台帳", "partner_list")
 
     def remaining(self, sheets: list[QuerySet], name: str) -> dict[str, object]:
-        """Return template context that lists the `sheets` on which `name` will still appear after the undo."""
+        """Return template context that lists the records in `sheets` that will still show `name` after the undo.
+
+        Only those that the user may view are listed.
+        """
         stays = f"{name}が記載されたままになります。記録票のページで修正してください。"
         found = [
             Remainder(f"{row._meta.verbose_name}：{row.shown_title}", row.get_absolute_url(), outcome=stays)

@@ -55,8 +55,10 @@ class RecordCellView(CellView[RecordVersion]):
                 conflicts.add_stale_edit_error(form, stale)
 
     def url_after_saving(self, draft: RecordVersion, records: list[RecordVersion]) -> str:
-        """Return the URL of the saved cell, or of the paired sheet's data items if the clerk said that
-        they change too.
+        """Return the URL of the cell that was just saved on the record's sheet.
+
+        If the clerk said that the data items also change on the contract or system linkage for the same service, return
+        the URL of that record's data items question instead.
         """
         pair = self.question.pair
         if pair.is_wanted and pair.is_about_items and (other := paired_among(draft, records)):

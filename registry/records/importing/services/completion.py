@@ -127,8 +127,10 @@ def complete_record(record: RecordVersion, *, values: Mapping[str, Any], lock: i
 def carry_into_renewals(
     record: RecordVersion, names: Collection[str], before: Mapping[str, object], *, actor: Actor, reason: str
 ) -> None:
-    """Copy a migrated outsourcing's completed fields, or their undo, to the later versions that renewed
-    it unchanged.
+    """Copy fields that were filled in later on a migrated outsourcing record to its unchanged yearly renewals.
+
+    It copies the clearing of those fields too. `before` has their earlier values: a renewal that has another is left
+    alone.
     """
     if not isinstance(record, OutsourcingVersion) or record.valid_to is None:
         return

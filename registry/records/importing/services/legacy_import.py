@@ -53,13 +53,17 @@ def bare_consultation_number(text: str) -> str:
 
 
 def other_party_field(kind: RecordKind) -> str:
-    """Return the key in `values` for the record's other party: the partner, or the providing activity."""
+    """Return the name of the import field for the other party in a record of this kind.
+
+    That is the activity that provides the data for an out-of-purpose use (目的外利用), else the outside partner.
+    """
     return "providing_business" if kind is OUT_OF_PURPOSE else "partner_name"
 
 
 def values_of(record: Any) -> dict[str, Any]:
-    """Return the entries of a stored record's `values` that are not model fields: activities, start, end and
-    registration date.
+    """Return a stored record's values for the import columns that are not model fields.
+
+    These are its activities, start, end and registration date.
     """
     start, end = printed_period(record)
     if record.valid_to not in (None, kind_of(record).period(record)[1]):
@@ -123,7 +127,7 @@ def _title(record: Any) -> str:
 
 
 def validation_errors(record: Any, today: date) -> Faults:
-    """Validate a migrated record and return its error messages by key in `values`. Runs no query."""
+    """Validate a record imported from a former register, and return its error messages by field. Runs no query."""
     faults = _missing_essentials(record) | _date_errors(record, today)
     try:
         # An empty field has nothing to check, and checking the rest is half of an import's time.
@@ -226,8 +230,9 @@ def _link_partners(records: Sequence[Any], partners: PartnerIndex) -> list[Partn
 
 
 def _link_criteria(records: Sequence[Any], kind: RecordKind) -> None:
-    """Set each record's pre-approval criterion, with one query per distinct criterion (類型) and application date
-    (適用日).
+    """Link each imported record to the council's advance approval criterion (事前一括承認基準) that it cites.
+
+    It takes one query per distinct criterion (類型) and application date (適用日).
     """
     found: dict[tuple[Any, ...], Any] = {}
     for record in records:

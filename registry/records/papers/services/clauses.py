@@ -24,7 +24,10 @@ def attach_clauses(record: RecordVersion, *, upload: Upload, actor: Actor) -> At
 
 @transaction.atomic
 def remove_clauses(record: RecordVersion, *, actor: Actor) -> None:
-    """Clear the file and text of the proposal's clauses attachment (特記事項). A paper that lists it keeps its line."""
+    """Clear the file and text of the proposal's attachment with the contract's privacy clauses (特記事項).
+
+    The attachment's row stays, so an explanatory paper that lists it still does.
+    """
     attachment = _attachment(record, "remove_clauses", actor)
     if attachment.file_id or attachment.text:
         attachment.store_as(actor, action="remove_clauses", file=None, text="", lock=attachment.lock + 1)

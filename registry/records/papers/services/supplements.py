@@ -47,7 +47,10 @@ def request_paper(proposal: Proposal, *, due_on: date, actor: Actor, text: str =
 
 @transaction.atomic
 def cancel_paper_request(proposal: Proposal, *, actor: Actor) -> Proposal:
-    """Cancel the proposal's open paper request and notify the department. Papers already written are kept."""
+    """Cancel the request that the proposal's department submit a paper for the council, and notify the department.
+
+    Papers already written are kept.
+    """
     proposal = lock_and_authorize(proposal, actor, "cancel_paper_request")
     if proposal.paper_due_on is not None:
         proposal.store_as(actor, action="cancel_paper_request", paper_due_on=None, paper_request="")

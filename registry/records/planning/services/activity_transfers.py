@@ -74,9 +74,10 @@ def follow_split(activity: int, heirs: Mapping[int, int], write: WriteContext, *
 
 
 def reassign_after_activity_link(record: RecordVersion, actor: Actor) -> None:
-    """Assign a record of a split department to the successor that has the record's newly linked activity.
+    """After a record is linked to an activity, move it to the department that got the activity in a department split.
 
-    If the actor belongs to the other successor, who may have mistyped the number, the move is left to the nightly job.
+    If the actor belongs to the split's other successor, and so may have mistyped the activity's number, the move is
+    left to the nightly job.
     """
     if record.activity_id and (owner := record.owner).valid_to:
         half = owners_after_splits(record.activity_id).get(owner.pk)
@@ -100,7 +101,10 @@ def follow_past_transfers(*, actor: Actor, activities: Collection[int] | None = 
 def _store_responsible_departments(
     activity: int, heirs: Mapping[int, int], write: WriteContext
 ) -> Iterator[Proposal | RecordVersion]:
-    """Store the responsible departments from `heirs` on the activity's proposals and records, yielding changed rows."""
+    """Set the department now responsible on the activity's proposals and records, and yield the changed rows.
+
+    `heirs` maps a former department's pk to that of the department responsible now.
+    """
     # Proposals come first, because a reopened one is refiled under the new department.
     for proposal in _locked_proposals_of(activity):
         if activity in (named := {record.activity_id for record in proposal.records(_activity_only)}):
@@ -124,16 +128,20 @@ def _activity_only(sheets: QuerySet) -> QuerySet:
 
 
 def _common_successor(proposal: Proposal, activities: set[int | None]) -> int | None:
-    """Return the pk of the split department's successor that has all of `activities`, or None if no single one has."""
+    """Return the pk of the department that got all of `activities` when the proposal's department was split.
+
+    Returns None if no single department did.
+    """
     heirs = owners_after_splits_by_activity([one for one in activities if one is not None])
     halves = {one.get(proposal.department_id) for one in heirs.values()}
     return halves.pop() if len(halves) == 1 else None
 
 
 def _give_back(transfer: ActivityTransfer, write: WriteContext) -> None:
-    """Return to the source department the proposals and uses that reached the target after the transfer was entered.
+    """On undoing an activity's transfer, give the former department the rows that reached the new one since.
 
-    The transfer's undo log does not cover these rows.
+    These are the proposals and out-of-purpose uses that reached it after the transfer was entered, which the transfer's
+    undo log does not cover.
     """
     activity, takers = transfer.activity_id, with_successors(transfer.target)
     entered = transfer.entered_at
@@ -200,7 +208,10 @@ def records_of(model: Any, activity: int, departments: Collection[int], on: date
 
 
 def move_record(record: RecordVersion, transferring: Transferring) -> None:
-    """Set the record's `transferred_to` to the transfer's target, or clear it if the target filed the record."""
+    """Make the department that takes over an activity responsible for the record, by setting `transferred_to`.
+
+    The field is cleared instead if that department filed the record itself.
+    """
     target = transferring.target.pk
     transferring.change(record, transferred_to_id=None if record.proposal.department_id == target else target)
 
@@ -215,7 +226,10 @@ def uses_provided_by(activity: int, departments: Collection[int], on: date) -> Q
 
 
 def move_provision(use: OutOfPurposeUseVersion, transferring: Transferring) -> None:
-    """Make the transfer's target the use's providing department. A submitted record keeps its printed provider name."""
+    """Make the department that takes over an activity the data provider of an out-of-purpose use (目的外利用).
+
+    A record that was already submitted keeps the provider's name that it prints.
+    """
     target = transferring.target
     is_open = use.status in _IN_THE_DEPARTMENT and not use.is_end
     name = {"providing_department_name": target.sheet_name} if is_open else {}
@@ -223,7 +237,7 @@ def move_provision(use: OutOfPurposeUseVersion, transferring: Transferring) -> N
 
 
 def inquiries_about(activity: int, departments: Collection[int], on: date) -> QuerySet:
-    """Return the inquiries (照会) with `departments` as provider in proposals that use the activity's data.
+    """Return the inquiries (照会) sent to `departments` about proposals to use the activity's data for another purpose.
 
     Closed inquiries are included, because they may be reopened.
     """
@@ -232,13 +246,16 @@ def inquiries_about(activity: int, departments: Collection[int], on: date) -> Qu
 
 
 def provides_another(inquiry: Inquiry, activity: int, departments: Collection[int], on: date) -> bool:
-    """Return whether `departments` also provide another activity's data for a record of the inquiry's proposal."""
+    """Return whether the inquiry's proposal also uses data that `departments` provide from a different activity.
+
+    Withdrawn uses do not count.
+    """
     uses = OutOfPurposeUseVersion.objects.filter(proposal=inquiry.proposal_id, providing_department__in=departments)
     return bool(uses.exclude(providing_activity=activity).exclude(status=Status.WITHDRAWN).exists())
 
 
 def move_inquiry(inquiry: Inquiry, transferring: Transferring) -> None:
-    """Reassign the inquiry's provider to the transfer's target department, which continues the thread."""
+    """Redirect an inquiry about using an activity's data to the department that takes the activity over."""
     transferring.change(inquiry, provider_id=transferring.target.pk)
 
 

@@ -73,7 +73,8 @@ def _registration_undo_effects(version: ActivityVersion) -> Iterator[Effect]:
 def _before_link(sheet: Any, activity: int) -> Any:
     """Return the record's history row from just before it was linked to the activity.
 
-    Return None if it was not linked by a separate step, or has taken effect since.
+    Return None if it was linked when created or by any action but `link_activity` or `correct_record`, or if its
+    `valid_from` has changed since.
     """
     for before, after in reversed(list(pairwise(sheet.history.order_by("history_id")))):
         if before.activity_id is None and after.activity_id == activity == sheet.activity_id:
@@ -109,9 +110,10 @@ def _abolition_undo_effects(last: ActivityVersion) -> Iterator[Effect]:
 
 
 def _bulk_ends(last: Any) -> list[Proposal]:
-    """Return the proposals that `end_activity_records` created for this activity's abolition (廃止).
+    """Return the proposals that were created in bulk to end an abolished (廃止) activity's records.
 
-    Proposals that had already ended their records before the abolition was entered are left out.
+    `last` is the activity's last version. Proposals that had already ended their records before the abolition was
+    entered are left out.
     """
     entered = last.history.filter(action="abolish_activity").order_by("history_id").last()
     since = timezone.localdate(entered.history_date) if entered else date.max

@@ -41,10 +41,10 @@ def start_registration(
 
 @transaction.atomic
 def link_activity(proposal: Proposal, *, sheet: str, activity: str, actor: Actor) -> Proposal:
-    """Link a group of the proposal's unlinked records to the chosen registered activity.
+    """Link the proposal's records that name an activity only as text to the chosen registered activity.
 
-    `sheet` is the `sheet_key` of a group from `unlinked_groups`, and `activity` is a primary key. Raises DomainError,
-    and whatever `correct_record` raises.
+    `sheet` is the `sheet_key` of one group of such records from `unlinked_groups`, and `activity` is a primary key.
+    Raises DomainError, and whatever `correct_record` raises.
     """
     proposal = lock_and_authorize(proposal, actor, ACTION)
     for group in unlinked_groups(proposal, proposal.records(), actor):
@@ -59,13 +59,19 @@ def link_activity(proposal: Proposal, *, sheet: str, activity: str, actor: Actor
 
 
 def sheet_key(group: UnlinkedGroup) -> str:
-    """Return a key for the group's first record that includes its lock counter, so that a stale page links nothing."""
+    """Return the key by which a form names a group of records that are not yet linked to an activity.
+
+    It includes the first record's optimistic lock counter, so that a stale page links nothing.
+    """
     sheet = group.sheets[0]
     return f"{kind_of(sheet).code}:{sheet.pk}:{sheet.lock}"
 
 
 def link_registered(version: ActivityVersion, actor: Actor, **kwargs: Any) -> None:
-    """Handle `activity_registered`: link the same-named records in the proposal that started the registration."""
+    """Link a newly registered activity to the records that name it, in the proposal that began its registration.
+
+    Receives the `activity_registered` signal.
+    """
     for proposal in map(lock_proposal, Proposal.objects.filter(new_activity=version.activity_id)):
         for group in unlinked_groups(proposal, proposal.records(), actor):
             if version in group.linkable and name_key(group.name) == name_key(version.name):
@@ -76,9 +82,9 @@ def link_registered(version: ActivityVersion, actor: Actor, **kwargs: Any) -> No
 
 
 def number_sheets(activity: Activity, write: WriteContext, **kwargs: Any) -> None:
-    """Handle `activity_numbered`: write the number onto each of the activity's records that has none.
+    """Copy an activity's newly assigned registration number onto each of its records that has none.
 
-    This does not count as a correction (正誤).
+    Receives the `activity_numbered` signal. This does not count as a correction (正誤).
     """
     boxes: list[tuple[Any, str, str]] = [(kind.model, "activity", "activity_number") for kind in KINDS.values()]
     boxes.append((OutOfPurposeUseVersion, "providing_activity", "providing_number"))

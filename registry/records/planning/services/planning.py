@@ -21,7 +21,10 @@ from registry.records.states import Status
 
 
 def similar_drafts(plan: Plan) -> list[Proposal]:
-    """Return the department's five newest drafts with a record of the plan's first kind for the same activity name."""
+    """Return the department's five newest draft proposals that may duplicate the one about to be created.
+
+    They have a record of the first kind in `plan.kinds`, for the same activity name.
+    """
     if not plan.kinds:
         return []
     sheets = plan.kinds[0].model.objects.filter(status=Status.DRAFT, activity_name=plan.activity_name)
@@ -32,9 +35,10 @@ def similar_drafts(plan: Plan) -> list[Proposal]:
 
 @transaction.atomic
 def start_proposal(plan: Plan, *, title: str, actor: Actor) -> Proposal:
-    """Create a draft proposal with a record of each of the plan's kinds, prefilled from the answers and the registers.
+    """Create a draft proposal from `plan`, a department's answers on which procedures it needs.
 
-    Raises DomainError if the plan needs no record.
+    It gets one record of each needed kind, prefilled from the answers and the registers. Raises DomainError if no
+    record is needed.
     """
     if not plan.kinds:
         raise DomainError("記録票が必要な事項が選択されていないため、案件は作成しません。回答を修正してください。")
@@ -55,9 +59,10 @@ def _of_kind(kind: RecordKind, values: dict[str, Any]) -> dict[str, Any]:
 
 
 def _answers(plan: Plan, kind: RecordKind) -> dict[str, list[str]]:
-    """Return the interview answers that the plan implies for a record of `kind`.
+    """Return answers for a new record's questionnaire, taken from the department's earlier answers in `plan`.
 
-    A "yes" to the cloud or connection question has already added its record, so the interview does not ask it again.
+    A "yes" to the cloud or connection question has already added its own record, so the questionnaire does not ask it
+    again.
     """
     given = {
         "cloud": plan.uses_cloud is False and "no",

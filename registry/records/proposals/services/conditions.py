@@ -23,14 +23,18 @@ _FIELDS: dict[str, str] = {Route.CONSULTATION: "conditions", Route.REPORT: "repo
 
 
 def conditions_of(proposal: Proposal, route: str) -> str:
-    """Return the council's conditions on the proposal's records of `route`, or "" if there are none."""
+    """Return the conditions that the council attached to the proposal's consultation or report, as `route` says.
+
+    Return "" if there are none, or for any other route.
+    """
     return str(getattr(proposal, _FIELDS[route])) if route in _FIELDS else ""
 
 
 def set_conditions(proposal: Proposal, route: Route, text: str) -> None:
-    """Set the council's conditions for `route`. The caller, which records or undoes a result, saves the proposal.
+    """Set the conditions that the council attached to the proposal's consultation or report, as `route` says.
 
-    A new condition clears any earlier report that the conditions were met.
+    The caller, which records or undoes a result, saves the proposal. A new condition clears any earlier report that the
+    conditions were met.
     """
     setattr(proposal, _FIELDS[route], text.strip())
     if text.strip() or not proposal.all_conditions:
@@ -38,9 +42,9 @@ def set_conditions(proposal: Proposal, route: Route, text: str) -> None:
 
 
 def restore_fulfilment(proposal: Proposal) -> None:
-    """Restore the report that the remaining conditions were met, if there was one before the result being undone.
+    """Restore the department's report that it met the council's conditions, after a council result is undone.
 
-    Does not save.
+    It is taken from the proposal's last history row with the conditions that now remain. Does not save.
     """
     if proposal.has_unmet_conditions:
         same = proposal.history.filter(conditions=proposal.conditions, report_conditions=proposal.report_conditions)
@@ -49,9 +53,9 @@ def restore_fulfilment(proposal: Proposal) -> None:
 
 
 def conditions_on(record: RecordVersion) -> list[tuple[Proposal, str]]:
-    """Return (proposal, text) for the council's conditions on this record version and its earlier versions.
+    """Return (proposal, text) for the conditions that the council attached to this or an earlier record version.
 
-    It queries only for a change (変更).
+    Earlier versions are queried only if this one changes an existing record (変更).
     """
     versions = [record]
     if record.is_change:

@@ -10,9 +10,9 @@ from registry.records.states import Status
 
 
 def note_consultation(proposal: Proposal, *, day: date, number: int, actor: Actor) -> None:
-    """Write the meeting date and consultation number (諮問番号) on the proposal's reported records that have no number.
+    """Write the meeting date and consultation number (諮問番号) on the proposal's records reported to the council.
 
-    Called by the step that records the result.
+    Records that have a number keep it. Called when the result of the council's agenda item is recorded.
     """
     for record in proposal.records():
         _, number_field = bracket_of(record)
@@ -24,7 +24,7 @@ def note_consultation(proposal: Proposal, *, day: date, number: int, actor: Acto
 def clear_consultation(proposal: Proposal, *, number: int, actor: Actor, action: str, reason: str) -> None:
     """Clear the council date and consultation number on the proposal's records that cite consultation `number`.
 
-    Records that the council decided keep them. Called by the step that undoes the result.
+    Records that the council decided keep them. Called when the result of the council's agenda item is undone.
     """
     for record in proposal.records():
         _, number_field = bracket_of(record)

@@ -93,8 +93,9 @@ class ProposalFilingView(FilingView, ProposalStep):
         return None
 
     def get_submission(self) -> list[Line]:
-        """Return the lines that show the reasons for changes, the providing departments' opinions and the head's
-        approval.
+        """Return the (label, text) lines to show with a proposal: reasons for changes, opinions, the head's approval.
+
+        The opinions are those of the departments that supply the data. A draft gets only the reasons.
         """
         given = change_reasons([record for record in self.records if record.is_change])
         if self.proposal.status == Status.DRAFT:
@@ -126,7 +127,7 @@ class ProposalFilingView(FilingView, ProposalStep):
 
 
 class HandOnProposalView(ProposalFilingView, HandOnView):
-    """Base view in which the department sends its draft for approval or submits it.
+    """Base view in which a department sends its draft proposal to its head for approval, or to the privacy office.
 
     It warns of unsaved input, which would not be included.
     """
@@ -194,9 +195,10 @@ class SubmitProposalView(PaperApprovalMixin, HandOnProposalView):
         return super().get_obstacle() if is_own_work(self.proposal, self.user) else Blocker(WRITTEN_BY_ANOTHER)
 
     def get_next_url(self, result: object) -> str:
-        """Return the acceptance page for a user who is the only officer and so must accept the proposal too.
+        """Return the proposal's acceptance page if the user is the only privacy officer, and so must accept it too.
 
-        Other users, and proposals that await a providing department, get the usual next page.
+        Other users get the usual next page, as do proposals that await an answer from the department that supplies the
+        data.
         """
         is_next = works_alone(self.user) and not settling.awaiting_provider(self.records)
         return reverse("accept_proposal", args=[self.proposal.pk]) if is_next else super().get_next_url(result)

@@ -76,9 +76,9 @@ class UndoDecisionView(UndoStepView):
     success_message = "審議会の結果を取り消しました。"
 
     def get_object(self) -> Proposal:
-        """Return the proposal, switching the page's texts to "undo acceptance" if it was a notification (届出).
+        """Return the proposal, rewording the page as "undo acceptance" if it was merely notified (届出) to the office.
 
-        A notification has no result other than its acceptance.
+        Such a proposal has no decision to undo other than its acceptance.
         """
         proposal: Proposal = super().get_object()
         if proposal.status == Status.NOTIFIED:

@@ -31,7 +31,7 @@ class WrongLastDay(DomainError):
 
 
 def may_be_withdrawn(use: Use, today: date) -> bool:
-    """Return whether the page of this use version should offer to withdraw the provider's consent."""
+    """Return whether an out-of-purpose use's page should offer to withdraw the data-providing department's consent."""
     return not use.is_end and use.consent_ends_on is None and (use.valid_to is None or use.valid_to > today)
 
 
@@ -96,7 +96,10 @@ def undo_consent_withdrawal(use: Use, *, reason: str, actor: Actor) -> Use:
 
 
 def _lock(use: Use, action: str, actor: Actor) -> tuple[Use, list[Use]]:
-    """Lock the use and check the permission. Return it and all its versions, locked and ordered by first day."""
+    """Lock an out-of-purpose use record and check the permission.
+
+    Return it and all its versions, locked, by first day.
+    """
     use = locked_record(use, actor, action)
     versions = [lock_record(one) for one in Use.objects.filter(use=use.use_id).only("proposal").order_by("pk")]
     return use, sorted(versions, key=lambda one: period_on_paper(one)[0] or date.max)
@@ -107,18 +110,21 @@ def _reaches(end: date | None, day: date) -> bool:
 
 
 def _rests_on_consent(version: Use) -> bool:
-    """Return whether the version depends on the provider's consent, so that a withdrawal must apply to it.
+    """Return whether a version of an out-of-purpose use depends on the consent of the department that provides the
+    data.
 
-    This includes rejected and withdrawn versions, which an undo may revive without asking the provider again.
+    Withdrawing the consent must then apply to it. This includes rejected and withdrawn versions, which an undo may
+    revive without asking the provider again.
     """
     is_revivable = version.status == Status.WITHDRAWN and version.confirmation == Confirmation.CONFIRMED
     return not version.is_end and (version.status in FINAL or is_revivable)
 
 
 def _has_same_provider(version: Use, use: Use) -> bool:
-    """Return whether two versions of a use have the same providing department, also across reorganizations.
+    """Return whether two versions of an out-of-purpose use get their data from the same department.
 
-    A change may have switched to another department's data, over which this provider has no say.
+    Reorganizations are followed. A change may have switched to another department's data, over which this provider has
+    no say.
     """
     if version.providing_department_id == use.providing_department_id:
         return True

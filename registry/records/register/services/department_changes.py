@@ -32,9 +32,9 @@ _FIELDS = {"department_name", "responsible", "providing_department_name"}
 def follow_move(
     write: WriteContext, activity: int | None = None, entered_at: datetime | None = None, **kwargs: object
 ) -> None:
-    """Handle `work_moved`: rewrite the department names on the records that have not begun yet.
+    """Rewrite the department names on records not yet in force, after work has moved between departments.
 
-    Each department whose records change is notified once.
+    Receives the `work_moved` signal. Each department whose records change is notified once.
     """
     changed = defaultdict(list)
     for kind in KINDS.values():
@@ -52,9 +52,9 @@ def follow_move(
 
 
 def cancellation_note(change: OrganizationChange, user: User, **kwargs: object) -> str:
-    """Handle `cancellation_shown`: return a note on the future records that print a successor department, or "".
+    """Return a note that cancelling this reorganization rewrites department names on future records, or "" if on none.
 
-    Records that `user` may not see are counted but not named.
+    Receives the `cancellation_shown` signal. Records that `user` may not see are counted but not named.
     """
     ties = Succession.objects.filter(pk__in=entries(change, Succession)).select_related("after__parent")
     after = {name_key(tie.after.full_name): tie.after_id for tie in ties}
@@ -80,10 +80,11 @@ def _not_yet_begun(rows: QuerySet) -> list[RecordVersion]:
 def _new_values(
     sheets: list[RecordVersion], entered_at: datetime | None
 ) -> Iterator[tuple[RecordVersion, facts.Values]]:
-    """Yield each record whose department fields must change after a move, with the new values.
+    """Yield each record whose department fields must change after work moved between departments, with the values.
 
     The comparison starts from the values that users last entered, so that an undo restores their wording. A field that
-    was already outdated in the same way before the move was entered keeps the value that it had then.
+    was already outdated in the same way before `entered_at`, when the move was entered, keeps the value that it had
+    then.
     """
     kind, today = kind_of(sheets[0]), timezone.localdate()
     names = _FIELDS.intersection(kind.editable)

@@ -23,9 +23,10 @@ class Step(Protocol):
 
 
 def notifies_provider(step: Step) -> Step:
-    """Decorate `step` to notify each providing department whose period of an out-of-purpose use it changes.
+    """Decorate `step` to notify a department when the step changes the period in which another may use its data.
 
-    Periods are compared before and after, so that a provider whom a change replaces is notified too.
+    This applies to out-of-purpose uses (目的外利用). Periods are compared before and after, so that a providing
+    department that a change replaces is notified too.
     """
 
     @wraps(step)

@@ -76,9 +76,10 @@ def undo_provider_answer(use: OutOfPurposeUseVersion, *, reason: str, actor: Act
 
 @transaction.atomic
 def undo_ending_answer(record: Any, *, reason: str, actor: Actor) -> PeriodEnd:
-    """Undo the answer that the record's work will end (「終了する」), so that the department is asked again.
+    """Undo a department's answer that the record will end with its period (「終了する」), so that it is asked again.
 
-    The answer of a paired record that ends on the same day is undone too. Raises NothingToReverse.
+    If the contract or system linkage for the same service ends on the same day, its answer is undone too. Raises
+    NothingToReverse.
     """
     end = answer_of(locked_record(record, actor, "undo_ending_answer"))
     if end is None:
@@ -91,9 +92,10 @@ def undo_ending_answer(record: Any, *, reason: str, actor: Actor) -> PeriodEnd:
 
 
 def undoable_fields(record: Any, undo: str) -> dict[str, Any]:
-    """Return the fields last written by the step that `undo` reverses, each mapped to its earlier blank value.
+    """Return {field name: earlier value} for the record's fields that the action `undo` can reset.
 
-    It takes one query.
+    These are the fields last written by entering contract details (`undo_contract`) or by completing a migrated record
+    (`undo_completion`). It takes one query.
     """
     names = [*kind_of(record).editable, *COUNCIL_FIELDS]
     columns = {name: record._meta.get_field(name).attname for name in names}
@@ -125,8 +127,9 @@ def undo_contract(record: Any, *, names: Collection[str], reason: str, actor: Ac
 
 
 def _named_with(record: Any) -> list[Any]:
-    """Return the other versions of the record and its pair that may have had their undecided (未定) partner named with
-    it.
+    """Return the other versions whose undecided (未定) partner may have been filled in together with this record's.
+
+    They are versions of the record itself, or of the contract or system linkage for the same service.
     """
     found: list[Any] = []
     for sheet in filter(None, (record, paired_sheet(record, first_day_of(record)))):

@@ -50,14 +50,20 @@ def _is_same_section(one: Department, other: Department, day: date) -> bool:
 
 
 def _with_answers(values: dict[str, Any], version: Version, old: Version, new: stored_answers.Stored) -> dict[str, Any]:
-    """Return `values` with the interview answers merged question by question, although they are a single column."""
+    """Return the merged field `values` for `version`, with its `answers` column merged question by question.
+
+    That column holds all of a record's questionnaire answers. The change to merge is from those of `old` to `new`.
+    """
     answers = stored_answers.merged(version.answers, old.answers, new)
     others = {name: value for name, value in values.items() if name != "answers"}
     return others if answers == stored_answers.read(version.answers) else others | {"answers": answers}
 
 
 class RecordTimeline(Timeline):
-    """The Timeline of one kind of record, which merges, moves, cancels and ends its versions."""
+    """Manages the dated versions of one kind of record (記録票), such as outsourcing.
+
+    It carries a change over into later versions, moves or cancels planned dates, and ends records.
+    """
 
     rank, revise, endings, end, names_last_day = 2, "revise_record", ("end_record",), "終了", True
     steps = {"revise_record": "変更の案件を作成", "end_record": "終了の案件を作成"}
@@ -159,8 +165,9 @@ class RecordTimeline(Timeline):
         lock_rows(self.versions(version))
 
     def companions(self, plan: Plan) -> list[Plan]:
-        """Return the paired record's plans that go with `plan`: the same kind of event on the same day, or both first
-        starts.
+        """Return the planned starts or ends that go with `plan` on the paired outsourcing or system-linkage record.
+
+        One goes with it if it is the same kind of event on the same day, or if both are their record's first start.
         """
         found = []
         for version in paired_versions(plan.version):
@@ -182,9 +189,10 @@ class RecordTimeline(Timeline):
         update_survey_scope(plan.version, write)
 
     def adapt(self, taken: dict[str, Any], before: Version, version: Version, new: Content) -> dict[str, Any]:
-        """Return the values from `taken` that the later `version` can actually take in a merge.
+        """Return those of a change's values (`taken`) that can be carried over into the record's later `version`.
 
-        It takes nothing that its providing department has not confirmed, and no last day that does not fit its period.
+        None are if that version would have a different data-providing department, which has not confirmed the change.
+        An end date that does not fit the version's period is dropped.
         """
         provider = "providing_department_id"
         if provider in new and taken.get(provider, version.serializable_value(provider)) != new[provider]:
@@ -196,10 +204,10 @@ class RecordTimeline(Timeline):
         return {name: value for name, value in taken.items() if name not in early}
 
     def merge_remark(self, change: Version, later: Version) -> str:
-        """Return a note for reviewers on what else the `later` version of an out-of-purpose use changes; "" for other
-        kinds.
+        """Return a note for reviewers on what the already planned `later` version changes, besides `change`.
 
-        The providing department's confirmation covers the merged version too, so it must see those values.
+        It is "" unless the record is an out-of-purpose use of data (目的外利用). There, the providing department's
+        confirmation of `change` covers the later version too, so it must see those values.
         """
         if self.kind is not OUT_OF_PURPOSE:
             return ""
@@ -210,10 +218,10 @@ class RecordTimeline(Timeline):
         return f"{words}提供する課が異なるため、その日以後も変更する場合は、その記録票の変更を別に起案してください。"
 
     def supersede(self, version: Version, values: Content, write: WriteContext) -> None:
-        """Replace `version` with a merged copy that has `values`.
+        """Replace a record's `version` with a copy that has `values`, carried over from an earlier-dated change.
 
-        The copy has no workflow of its own, so it is notified (届出済) at once. It prints the original's council
-        decision.
+        The copy is not reviewed again, so it gets the status NOTIFIED (届出済) at once. It prints the original's
+        council decision.
         """
         columns = {one.attname: getattr(version, one.attname) for one in version._meta.concrete_fields}
         merged = self.model(**{**columns, **values, "id": None, "replaces_id": version.pk})
@@ -236,8 +244,9 @@ class RecordTimeline(Timeline):
             validity.require_only_one(merged, merged.valid_from, merged.valid_to)
 
     def plans(self, versions: Iterable[Version], today: date) -> Iterator[Plan]:
-        """Yield the versions' starts and ends after `today`, including those of records that still await
-        the council.
+        """Yield a Plan for each start or end after `today` among the record `versions`.
+
+        Versions that still await the council count too.
         """
         for version in (one for one in versions if one.has_effect or one.status in WAITING):
             first = version.valid_from if version.has_effect else self.wanted_day(version)
@@ -308,7 +317,7 @@ class RecordTimeline(Timeline):
         self._notify_provider(sheet, f"{plan.title}の日が、{day}に変わりました。", write)
 
     def _move_start(self, plan: Plan, on: date, write: WriteContext) -> None:
-        """Move a planned start to `on`, for the version and for the versions that it superseded."""
+        """Move a record version's planned start to `on`, along with the superseded versions that start the same day."""
         sheet = plan.version
         old = plan.day
         last_days = {name: PartialDate.of(day) for name, day in plan.last_days.items()}
@@ -349,16 +358,17 @@ class RecordTimeline(Timeline):
                 setattr(version, name, plan.as_written(on))
 
     def _move_repeated(self, later: Sequence[Version], old: date, on: PartialDate, write: WriteContext) -> None:
-        """Update the `later` versions that repeat `old` as the start of their linkage, period or contract."""
+        """In the `later` versions, change each system-linkage, period or contract start date that is `old` to `on`."""
         for name in _REPEATED_STARTS:
             for version in later:
                 if getattr(version, name, BLANK).start == old:
                     validate_and_save(version, write, **{name: on})
 
     def _move_followers(self, plan: Plan, on: date, last_days: dict[str, PartialDate], write: WriteContext) -> None:
-        """Update the moved start date in the pending changes and ends that repeat it.
+        """After a record's planned start moved to `on`, update the old date in its pending change and end requests.
 
-        An end repeats the whole period of the version that it ends, so it also gets `last_days`.
+        An end request copies the whole period of the version that it ends, so it also gets the end dates in
+        `last_days`.
         """
         followers = self.versions(plan.version).filter(valid_from=None, replaces__valid_from__gte=on)
         for follower in followers.filter(is_called_off=False).exclude(status=Status.REJECTED):
@@ -378,7 +388,10 @@ class RecordTimeline(Timeline):
         self._notify_provider(plan.version, f"{plan.title}は、取りやめになりました。", write)
 
     def _call_off_start(self, sheet: Version, write: WriteContext) -> None:
-        """Cancel a version's planned start. Cancelling a merged copy also cancels the version that it superseded."""
+        """Cancel the planned start of a record's version.
+
+        If the version is a copy made by `supersede`, the version that it replaced is cancelled too.
+        """
         is_copy = sheet.pk in self.copies(sheet)
         if validity.leave_line(sheet, write):
             raise DomainError("この後に変更または終了があります。先に、その予定の取りやめか案件の取下げが必要です。")

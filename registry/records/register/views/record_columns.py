@@ -55,9 +55,9 @@ def _period(record: Any, began: PartialDate | None = None) -> str:
 
 
 def _shown_period(record: RecordVersion) -> str:
-    """Return the period text for lists, which shows or marks that the version is a change or a renewal.
+    """Return a record's period as text for lists, counted from its original start or marked as renewed or amended.
 
-    A change's own start, such as 「R9.2.15から」, would otherwise read as the start of the contract.
+    An amendment's own start, such as 「R9.2.15から」, would otherwise read as the start of the contract.
     """
     if began := getattr(record, "period_began", None):
         return _period(record, began)
@@ -68,7 +68,7 @@ def _shown_period(record: RecordVersion) -> str:
 
 
 def _first_day(kind: RecordKind) -> Coalesce:
-    """Return an expression for the day on which the record's period began, which may precede a change's own start."""
+    """Return an expression for the first day of a record's period, which may precede an amended version's start."""
     began = NullIf("linked_on__start" if kind is LINKAGE else "period_began__start", Value(""))
     of_change = Case(When(replaces__isnull=False, valid_from__isnull=False, then=began), output_field=_DAY)
     return Coalesce(of_change, Cast("valid_from", CharField()), output_field=_DAY)

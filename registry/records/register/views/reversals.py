@@ -20,7 +20,10 @@ from registry.records.states import Status
 
 
 def possible_undo_actions(record: Any) -> tuple[str, ...]:
-    """Return the undo and consent actions that the record's state allows. Only these need a permission check."""
+    """Return the names of the actions that a record's (記録票) state allows for undoing a step or withdrawing consent.
+
+    The consent is the providing department's, to an out-of-purpose use. Only these actions need a permission check.
+    """
     is_use = kind_of(record) is OUT_OF_PURPOSE
     possible = {
         "undo_record_removal": record.status == Status.WITHDRAWN and record.proposal.status == Status.DRAFT,
@@ -38,7 +41,7 @@ def possible_undo_actions(record: Any) -> tuple[str, ...]:
 def available_undo_actions(
     record: Any, allowed: Collection[str], entries: Iterable[HistoryEntry], today: date
 ) -> set[str]:
-    """Return the `allowed` undo and consent actions that have something to act on.
+    """Return those `allowed` actions on a record (記録票) that have a step to undo or a consent to withdraw.
 
     `entries` is the record's history.
     """

@@ -6,10 +6,10 @@ from registry.records.review.checks.reading import Facet
 
 
 class MissingPart(NamedTuple):
-    """How to prompt for an item that a check finds missing.
+    """How to prompt for a piece of information that an automatic check finds missing from a record.
 
-    `gloss` is a hint in words that the rule recognises, so that following it clears the warning. `facet` is where the
-    item is written, if not where its rule says.
+    `gloss` is a hint, in words that the check recognises, so that following it clears the warning. `facet` is the topic
+    under which to enter the information, if that differs from the check's own.
     """
 
     gloss: str = ""
@@ -42,7 +42,7 @@ PARTS = {
 
 
 def label_of(part: str) -> str:
-    """Return the on-screen label of the missing part with this key."""
+    """Return the on-screen label for `part`, the key of something that a check found missing from a record."""
     return PARTS.get(part, MissingPart()).label or part
 
 

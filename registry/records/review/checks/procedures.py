@@ -32,15 +32,16 @@ REASONS = {
 
 
 def kinds_required_by_choices(record: RecordVersion) -> list[RecordKind]:
-    """Return the other record kinds that the record's selected interview choices require."""
+    """Return the other kinds of record that the choices selected in this record's questionnaire require."""
     asked = (one for one in questions_of(record) if one.required_kinds)
     chosen = (one.choices[code] for one in asked for code in one.answer(record) if code in one.choices)
     return [KINDS[one.calls_for] for one in chosen if one.calls_for]
 
 
 def required_kinds(record: RecordVersion) -> Iterator[RecordKind]:
-    """Yield the other record kinds that the record's selected choices require or, failing those, its
-    free text implies.
+    """Yield the other kinds of record that this record's questionnaire answers call for.
+
+    For a question with no choice selected, free text that mentions a cloud service or a network line counts too.
     """
     yield from kinds_required_by_choices(record)
     for question in (one for one in questions_of(record) if one.required_kinds):

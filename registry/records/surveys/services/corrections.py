@@ -36,7 +36,7 @@ def announce_correction(record: RecordVersion) -> None:
 
 
 def update_survey_scope(record: RecordVersion, write: WriteContext) -> None:
-    """Update the record's survey rows, so that it counts only for the years in which it was in force.
+    """Update a corrected record's rows in the yearly surveys, so that it counts only in the years it was in force.
 
     Closed surveys are included. The answers are kept.
     """

@@ -49,7 +49,8 @@ class Edit:
         self._changes: list[tuple[Any, dict[str, Any], dict[str, Any]]] = []
 
     def page(self, pk: int, lock: int | None = None) -> OriginalPage:
-        """Return the document's page with this id. Raises Overtaken if it is gone or its version differs from `lock`.
+        """Return the document's page with this id. Raises StaleRedaction if it is gone or its version differs from
+        `lock`.
 
         An operation that only adds something overwrites nothing, so it need not pass `lock`.
         """
@@ -132,7 +133,8 @@ def last_edit(document: Document, actor: Actor) -> RedactionEdit | None:
 def undo_redaction(document: Document, *, edit: int, actor: Actor) -> int | None:
     """Undo the actor's latest edit of the document (元に戻す), and return the id of an affected page, or None.
 
-    Raises Overtaken if `edit` is not that edit, DomainError if the same values were changed since, or AlreadyDecided.
+    Raises StaleRedaction if `edit` is not that edit, DomainError if the same values were changed since, or
+    AlreadyDecided.
     """
     undo = Edit(document, actor, "undo_redaction")
     entry = last_edit(undo.document, actor)

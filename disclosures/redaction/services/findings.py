@@ -33,7 +33,7 @@ def confirm_findings(
 
     `codes` selects these findings (照合結果の確認), and `digest` identifies the copy that the user saw. With
     `adds_page`, their texts are instead attached as an extra original, to be redacted like any other. Otherwise an
-    approved copy needs approval again. Raises Changed, DomainError or ValidationError.
+    approved copy needs approval again. Raises CopyOutdated, DomainError or ValidationError.
     """
     draft = RedactionState(locked(document, actor, _ACTION))
     copy, original = shown_copy(draft, digest), None

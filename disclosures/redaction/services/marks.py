@@ -1,7 +1,7 @@
 """Services that add, move, accept and reject redaction marks (墨塗り), and rotate, exclude and check pages.
 
 `page` is a page's id, `lock` the page version that the user saw, and `part` the key of a withheld part. Each service is
-one undo step, and raises NotPermitted, Overtaken, or a DomainError that explains the problem.
+one undo step, and raises NotPermitted, StaleRedaction, or a DomainError that explains the problem.
 """
 
 from collections.abc import Collection, Sequence

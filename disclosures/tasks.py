@@ -366,8 +366,10 @@ class CopiesToCheck(TaskSource):
     arose = last_of(Copy.history.filter(document=OuterRef("pk"), state=CopyState.WAITING))
 
     def read(self, rows: QuerySet) -> list[Document]:
-        """Return the documents whose redacted copy the user may approve, which excludes void copies and
-        the user's own.
+        """Return the documents whose redacted copy the user may approve.
+
+        Void copies are excluded. So are the user's own, unless there is only one officer or the second person's check
+        is waived.
         """
         return [row for row in super().read(rows) if RedactionState(row).may_approve(self.user)]
 

@@ -70,7 +70,7 @@ def is_unknown(day: PartialDate) -> bool:
 
 
 def is_after(day: PartialDate, today: date) -> bool:
-    """Return whether an incident's date lies wholly after `today`. For a range, only its end date is checked."""
+    """Return whether an incident's date, or for a range its end date, lies wholly after `today`."""
     last = (ends_of(day) or [day])[-1]
     return last.start is not None and last.start > today
 

@@ -296,7 +296,7 @@ class PublicationsToDo(TaskSource):
 def _batch_due_from(case: Incident, months: int) -> date | None:
     """Return the date from which the incident is due in the periodic publication, made every `months` months.
 
-    This is the day after the period in which it occurred, or its report date if that is later.
+    This is the day after the period in which it occurred, or its report date if that is later or the period is unknown.
     """
     occurred_on = case.occurred_on.start
     if occurred_on is None:

@@ -78,7 +78,10 @@ def _make_notes_private() -> None:
 
 @transaction.atomic
 def _add_publication_tasks() -> None:
-    """Flag recent incidents that an earlier release closed without a publication decision, so that they get a task."""
+    """Flag recent incidents that an earlier release closed without a publication decision, so that they get a task.
+
+    Does nothing unless a publication policy is in force.
+    """
     today, cases = timezone.localdate(), Incident.objects.filter(filed_on__isnull=False)
     undecided = cases.filter(status=IncidentStatus.CLOSED, publication="", owes_publication=False)
     for incident in undecided if publishing.policy_on(today) else ():

@@ -21,7 +21,8 @@ class DomainErrorMiddleware(Middleware):
     """Middleware that responds to an unhandled DomainError with a 409 page showing its Japanese message.
 
     A missing approval (決裁) on paper gives 422, and a database that cannot be written gives 503. A view that fails on
-    a stored layout's text gives a 409 that names the part. A permission error stays 403.
+    a stored layout's text gives a 409 that names the part. A permission error stays 403, or gives 409 if only the state
+    of a row that the user may see forbids the action.
     """
 
     def __call__(self, request: HttpRequest) -> HttpResponse:

@@ -90,8 +90,9 @@ class ActivityReport(Matter):
 
     @classmethod
     def of(cls, body: Body, day: date) -> Self:
-        """Build a report of the activities (業務) registered, changed or abolished by `day` and not yet reported to
-        `body`.
+        """Build a report of the activities (業務) registered, changed or abolished but not yet reported to `body`.
+
+        It covers the days from the body's `hears_activities_from` to `day`.
         """
         reported = cls._reported(body)
         events = events_between(body.hears_activities_from or day, day)
@@ -142,7 +143,8 @@ class ActivityReport(Matter):
 def newer_report(item: AgendaItem, meeting: Meeting) -> ActivityReport | None:
     """Return a fresh report of registered, changed and abolished activities (業務) if the agenda item's is outdated.
 
-    Return None if it is up to date or not such a report, or once the meeting's packet of papers has been finalized.
+    Return None if it is up to date or not such a report, if the body no longer hears these reports, or once the
+    meeting's packet of papers has been finalized.
     """
     if item.matter_kind != ActivityReport.code or meeting.body.hears_activities_from is None:
         return None

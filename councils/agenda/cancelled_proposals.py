@@ -29,8 +29,10 @@ class Cancellation:
 
 
 def proposals() -> QuerySet[Proposal]:
-    """Return the proposals with a record cancelled after the council heard it, or withdrawn while
-    deferred (継続審議).
+    """Return the proposals with a record cancelled after the council heard it, or withdrawn while deferred.
+
+    A withdrawal counts only if a consultation on the whole proposal was deferred (継続審議) and the proposal has no
+    agenda item other than deferred ones.
     """
     items = AgendaItem.objects.filter(is_removed=False, proposal__status=Status.WITHDRAWN)
     deferred = Q(outcome__result=Result.CONTINUED, outcome__is_undone=False)

@@ -306,12 +306,12 @@ def _kinds() -> dict[str, type[Matter]]:
 
 
 def open_items(code: str, row: int | OuterRef) -> QuerySet[AgendaItem]:
-    """Return the matter's agenda items that have no outcome yet."""
+    """Return the matter's agenda items that have no outcome yet, except those removed or of a cancelled meeting."""
     return _ON_AGENDA.filter(matter_kind=code, matter_row=row).exclude(outcome__is_undone=False)
 
 
 def pending_matters(day: date, *, also_listed: bool = False) -> list[Matter]:
-    """Return the matters of all enabled kinds that are on no agenda yet or were deferred, with one query per kind.
+    """Return the matters of all enabled kinds that are waiting to be put on a meeting's agenda.
 
     With `also_listed`, those already on an agenda are included.
     """

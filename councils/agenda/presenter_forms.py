@@ -54,8 +54,10 @@ class PresenterFieldsForm(TwoColumnForm):
     )
 
     def __init__(self, *args: Any, day: date, presenters: Sequence[Presenter] = (), **kwargs: Any) -> None:
-        """List as choices the departments that exist on the meeting's `day`, and those of the item's stored
+        """List as choices the departments that can present on the meeting's `day`, and those of the stored
         `presenters`.
+
+        A department can present if it exists on that day and is a section (課) or has staff assigned.
         """
         super().__init__(*args, **kwargs)
         self._day = day
@@ -82,8 +84,9 @@ class PresenterFieldsForm(TwoColumnForm):
         }
 
     def clean_outside_body(self) -> str:
-        """Reject a department's name as an outside body, because the user would expect that department
-        to be notified.
+        """Reject a department's name as an outside body, because the user would expect that department to be notified.
+
+        The stored text is accepted if it is unchanged.
         """
         words: str = self.cleaned_data["outside_body"]
         if words == self._stored_words:

@@ -24,7 +24,7 @@ class AmendmentsUnderWay(SecretariatTaskSource):
 
 @register
 class AmendmentsToFile(TaskSource):
-    """A task source for enacted amendments that have not been filed with the Commission.
+    """A task source for amendments enacted since `CRITERIA_CLOSED` that have not been filed with the Commission.
 
     法第167条 requires this for ordinances on personal data, not for regulations (規則) or other ordinances.
     """

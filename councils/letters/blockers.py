@@ -1,4 +1,7 @@
-"""Checks why a council letter cannot take a step, for services and pages alike. Each returns a message, or ""."""
+"""Checks why a council letter cannot take a step, for services and pages alike.
+
+Each check but `needs_ground` returns a message, or "".
+"""
 
 from councils.agenda.lawful import lacks_ground
 from councils.letters import letter_texts, queries

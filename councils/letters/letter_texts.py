@@ -112,7 +112,8 @@ def facts_of(letter: CouncilLetter) -> list[Fact]:
 def fill(letter: CouncilLetter, made_from: Snapshot) -> None:
     """Regenerate the fields of a council letter whose source data has changed since it was drafted. Does not save.
 
-    `made_from` has the generated values from that time. Sentences that a user wrote are kept.
+    `made_from` has the generated values from that time. A user's edits are kept in the prose sections, but overwritten
+    in other changed fields, such as the title.
     """
     letter.item = source_item(letter) or letter.item
     for fact in facts_of(letter):

@@ -32,7 +32,10 @@ def letter_steps(letter: CouncilLetter, *, with_publication: bool = True) -> lis
 
 
 def next_url(letter: CouncilLetter) -> str:
-    """Return the URL of the letter's next step, or of its meeting if no step can be taken now."""
+    """Return the URL of the letter's next step, or of its meeting if no step can be taken now.
+
+    Return the letter's own URL if its text needs attention, or if it was dropped, replaced or cancelled.
+    """
     letter = CouncilLetter.objects.with_dispatch().get(pk=letter.pk)
     steps = letter_steps(letter)
     if not steps or steps[0].is_open:

@@ -27,7 +27,7 @@ def agenda_difference(meeting: Meeting) -> str:
 def _issued_and_current_items(meeting: Meeting) -> tuple[list[Item], list[Item]]:
     """Return the agenda items as of the last convocation's issue, and the current agenda items.
 
-    Uses one query, reading the earlier state from the audit trail.
+    Both lists are empty if no convocation was issued. Uses one query, reading the earlier state from the audit trail.
     """
     issues = Convocation.history.filter(meeting=meeting.pk, action="convene_meeting").order_by("-history_id")
     issued_at = Subquery(issues.values("history_date")[:1])

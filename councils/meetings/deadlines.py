@@ -46,7 +46,8 @@ def meetings_ahead() -> QuerySet[Meeting]:
 def agenda_deadline(meetings: Sequence[Meeting], since: date) -> AgendaDeadline | None:
     """Return the first of `meetings` whose deadline for papers had not passed on `since`, with that deadline.
 
-    Falls back to the last meeting without a deadline. Returns None if there are no meetings.
+    A meeting that has no deadline qualifies until its own date. If none qualifies, return the last meeting with `day`
+    set to None. Returns None if there are no meetings.
     """
     for meeting in meetings:
         if since <= (meeting.papers_due_on or meeting.held_on):

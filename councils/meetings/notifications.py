@@ -100,7 +100,11 @@ def notify_departments(
 
 
 def notify_result(outcome: Outcome, actor: Actor) -> None:
-    """Notify the presenting departments of an agenda item's result."""
+    """Notify the presenting departments of an agenda item's result.
+
+    The department that owns the item's proposal is skipped, because it gets the proposal's own notification. For a
+    closed session, the message omits the result.
+    """
     if outcome.item.is_closed:
         _notify_presenters(
             outcome.item, mailable(f"の結果が記録されました。結果と付帯意見は、{SEE_MEETING_PAGE}"), actor

@@ -127,7 +127,8 @@ class Convocations(PaperKind):
     def held_back(self) -> QuerySet[Meeting]:
         """Return the meetings whose convocation must not be sent, because the date, time or place has changed.
 
-        The meeting's to-do prompts for a new convocation.
+        The meeting's to-do prompts for a new convocation. Meetings whose convocation has another to-do, for example
+        because its approval was returned, are left out.
         """
         is_moved = Q()
         for told, now in _ANNOUNCED_FIELDS.items():

@@ -54,7 +54,10 @@ def carried_key(pk: int) -> str:
 
 
 def waiting_matters(meeting: Meeting, actor: Actor, day: date) -> list[WaitingMatter]:
-    """Return the matters waiting for the meeting's agenda: carried-over items, proposals by submission date, others."""
+    """Return the matters waiting for the meeting's agenda: carried-over items, proposals by submission date, others.
+
+    Proposals that `actor` may not view are left out.
+    """
     carried = [
         WaitingMatter(carried_key(item.pk), item.title, item, detail=f"{item.presenter}　持越し")
         for item in carried_over(meeting)

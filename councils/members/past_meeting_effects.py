@@ -40,7 +40,7 @@ class ClosedMeetings:
     def changes_by(self, edited: Iterable[Model]) -> list[str]:
         """Describe the closed meetings whose record would change if `edited` were saved, newest first.
 
-        Call this before saving the rows.
+        Meetings after the first `_NAMED` are only counted, in a last entry. Call this before saving the rows.
         """
         if not self._meetings:
             return []

@@ -172,7 +172,7 @@ class MemberResource(RegisterResource):
     def settle(self, draft: Draft) -> None:
         """Normalize an imported roster row's values, such as one period column into start and end dates.
 
-        For a new appointment, also fill in the council and the term of office.
+        For a new appointment, also fill in a missing council body or term of office if only one fits.
         """
         values = draft.values
         self._normalize_name(draft)

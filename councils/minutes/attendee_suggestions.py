@@ -24,7 +24,7 @@ def heads_of(items: Iterable[AgendaItem], day: date) -> dict[int, dict[str, str]
 def regular_attendees(meeting: Meeting) -> list[str]:
     """Return the job titles of the staff at the body's previous meeting, except those who came to present an item.
 
-    The head of the secretariat is included even after presenting an item.
+    Meetings with no staff recorded are skipped. The head of the secretariat is included even after presenting an item.
     """
     earlier = Meeting.objects.filter(body=meeting.body, held_on__lte=meeting.held_on, ward_attendees__is_removed=False)
     last = earlier.exclude(pk=meeting.pk).first()

@@ -16,7 +16,7 @@ def ward_side_without(
     """Return the list of municipal attendees `ward_side` without those who came only for the `hidden` items.
 
     A job title would reveal the department concerned. The secretariat attends the whole meeting, whatever it presents.
-    "And others" (ほか) is appended to a shortened list.
+    "And others" (ほか) is appended to a shortened list, but "" is returned if nobody is left.
     """
     shown = [item for item in items if item not in hidden and not item.is_removed]
     hidden_keys = {item.pk for item in hidden}

@@ -17,7 +17,8 @@ _MANUAL_EDIT_ACTIONS = ("edit_minutes", "abandon_minutes_correction")
 def outdated_headings(minutes: Minutes) -> dict[str, str]:
     """Return a dict from field name to current value for the minutes' header fields that differ from the meeting.
 
-    Fields that were entered by hand or imported, according to the audit trail, are excluded.
+    Fields that were entered by hand or imported, according to the audit trail, are excluded. So is a blank current
+    value if the minutes are finalized or were created by an earlier release.
     """
     trail = list(Minutes.history.filter(id=minutes.pk).order_by("history_id"))
     if not trail or trail[0].action != "begin_minutes":
@@ -38,9 +39,10 @@ def live_headings(minutes: Minutes) -> dict[str, str]:
 
 
 def minutes_changes(minutes: Minutes) -> list[ChangedFact]:
-    """Return what has changed in a meeting's record since its minutes were written; `[]` for published minutes.
+    """Return what has changed in a meeting's record since its minutes were finalized; `[]` for published minutes.
 
-    This covers the header fields and, for each agenda item, who explained it, its result and whether it is public.
+    This covers the header fields and, for each agenda item, who explained it, its result and whether it was made
+    non-public. For a draft, it lists only the changed results behind lines that releases before 0.8.0 generated.
     """
     if minutes.status == MinutesStatus.PUBLISHED:
         return []
@@ -72,7 +74,10 @@ def _closed_since_settling(minutes: Minutes) -> list[ChangedFact]:
 
 
 def outdated_explainers(minutes: Minutes) -> list[ChangedFact]:
-    """Return a change for each agenda item whose explaining official (説明者) differs from the finalized minutes."""
+    """Return a change for each agenda item whose explaining official (説明者) differs from the finalized minutes.
+
+    Returns `[]` for minutes that are not finalized, were imported or were created by an earlier release.
+    """
     if not (minutes.settled_on and minutes.follows_record):
         return []
     is_said = Q(kind="", is_removed=False, speaker=F("item__explainer"), text__regex=EXPLANATION_LINE)

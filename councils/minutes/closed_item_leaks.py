@@ -17,9 +17,10 @@ _ENDING = name_key("について")
 
 
 def leaks_in(minutes: Minutes) -> list[str]:
-    """Return a phrase for each place where the public minutes reveal something about a closed-session item.
+    """Describe the closed-session titles, and the votes, conditions or opinions shared with closed items, in public
+    minutes.
 
-    Example: 「…について（非公開の議題名）」.
+    Other ways of revealing a closed-session item are not detected. Example: 「…について（非公開の議題名）」.
     """
     if not minutes.meeting.is_public:
         return []
@@ -46,7 +47,10 @@ def leak_warnings(minutes: Minutes) -> list[str]:
 
 
 def require_no_closed_title(minutes: Minutes, note: str) -> None:
-    """Raise DomainError if the public note of a correction contains the title of a closed item."""
+    """Raise DomainError if the public note of a correction contains the title of a closed item.
+
+    A title that is public anyway is allowed, and so is a very short one that is not on this meeting's agenda.
+    """
     if note and (titles := _titles_in([note], _closed_items(), minutes)):
         raise DomainError(
             f"訂正の説明に、非公開の議題名「{titles[0]}」があります。説明は公開されるため、議題名を除いてください。"

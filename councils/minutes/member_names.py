@@ -22,7 +22,10 @@ def open_speech(minutes: Minutes) -> list[str]:
 
 
 def names_in(texts: Iterable[str], meetings: Iterable[int]) -> list[str]:
-    """Return the mentions in `texts` of any member of `meetings`, such as 「山田委員」."""
+    """Return the mentions in `texts` of any member of `meetings`, such as 「山田委員」.
+
+    A surname counts only if a title, an honorific, the given name or the bracketed distinction follows it.
+    """
     text = name_key("。".join(texts))
     found = []
     for member in Member.objects.filter(appointments__attendances__meeting__in=meetings):

@@ -58,9 +58,9 @@ def send_enclosures(packet: Distribution, *, on: date, actor: Actor) -> None:
 
 
 def correct_enclosures(packet: Distribution, former_day: date, *, on: date, actor: Actor) -> None:
-    """Update or undo the sending dates of a packet's enclosed documents after the packet's own date changes.
+    """Update or undo the sending dates of the documents sent with a packet after the packet's own date changes.
 
-    Does nothing if another packet was also sent on `former_day`.
+    Does nothing if another packet was also sent on `former_day`. A document that rejects the change is skipped.
     """
     others = packet.meeting.distributions.filter(paper=None, distributed_on=former_day)
     if packet.paper_id is not None or others.exists():

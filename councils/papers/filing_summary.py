@@ -24,8 +24,8 @@ COMPANY_LISTS = ("subcontracts", "onward_partners")
 def has_summary(paper: MeetingPaper) -> bool:
     """Return whether a meeting paper on a department's proposal gets a generated summary page.
 
-    A paper that the department wrote needs one only if it has a supplementary note (補足), the council is asked a
-    specific question (論点), or a record is being changed.
+    Only the proposal's main paper (`is_from_filing`) can. If the department wrote it, it needs one only if it has a
+    supplementary note (補足), the council is asked a specific question (論点), or a record is being changed.
     """
     if not paper.is_from_filing:
         return False
@@ -97,7 +97,7 @@ def _changed_items(before: RecordVersion, record: RecordVersion) -> Iterator[tup
 def _with_moves(items: list[str], opposite: list[str]) -> list[str]:
     """Return the `items` added to (or removed from) a record's field, labelling as moved those also in `opposite`.
 
-    `opposite` has the items removed (or added).
+    `opposite` has the items removed (or added). Nothing is labelled while `IGNORES_MOVES` is set.
     """
     if IGNORES_MOVES.get():
         return items

@@ -38,7 +38,8 @@ def contents_digest(meeting: Meeting) -> str:
 def is_outdated(packet: Distribution) -> bool:
     """Return whether the meeting's agenda, papers or records have changed since the packet was generated.
 
-    Always False once the meeting is over, since the packet is what the members had, or if the packet has no digest.
+    Closing the meeting to the public counts as a change. Always False once the meeting is over, since the packet is
+    what the members had, or if the packet has no digest.
     """
     meeting = packet.meeting
     if meeting.status not in UNDER_WAY or not packet.source_digest:

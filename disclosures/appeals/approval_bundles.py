@@ -66,7 +66,10 @@ def why_early(letter: Letter) -> str:
 
 
 def parties_to_notify(appeal: Appeal) -> list[AppealParty]:
-    """Return the parties who must be notified of the appeal's upcoming consultation (諮問); [] once it is made."""
+    """Return the parties who must be notified of the appeal's upcoming consultation (諮問).
+
+    Returns [] once the consultation or the ruling is made, or if the request does not fall under the national Act.
+    """
     if appeal.consulted_on or appeal.ruled_on or appeal.case.regime != Regime.ACT:
         return []
     return [party for party in parties_of(appeal) if not (party.is_requester and appeal.case.death_known_on)]
@@ -75,7 +78,7 @@ def parties_to_notify(appeal: Appeal) -> list[AppealParty]:
 def is_notified_ahead(party: AppealParty) -> bool:
     """Return whether the notice telling an appeal's party that the review board is consulted can be drafted early.
 
-    It can if the party must be notified, and the consultation letter (諮問書) to the board exists.
+    It can if the party must be notified, and a consultation letter (諮問書) exists that is not dropped or cancelled.
     """
     return party in parties_to_notify(party.appeal) and any(
         letter.stage not in (Status.DROPPED, Status.CANCELLED)

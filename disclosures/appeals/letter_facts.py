@@ -180,7 +180,7 @@ def revision_cautions(letter: Letter) -> Iterator[str]:
 
 
 def third_party_name_warnings(letter: Letter, words: Mapping[str, Any]) -> Iterator[str]:
-    """Yield a warning if the letter's text names a third party other than its addressee.
+    """Yield a warning if a letter to one party of an appeal names another party who is not the requester.
 
     That party's identity may be the very information that is withheld.
     """
@@ -207,8 +207,8 @@ def drafted_from(letter: Letter) -> str:
 
 
 def ruling_errors(letter: Letter, words: Mapping[str, Any]) -> Iterator[tuple[str, str, str]]:
-    """Yield (editor field, label, message) for each error in the seal or operative text of a written
-    ruling (裁決書).
+    """Yield (editor field, label, message) for a missing seal on a written ruling (裁決書), and for the first error in
+    its operative text.
     """
     if letter.kind != LetterKind.RULING or letter.appeal is None:
         return
@@ -262,7 +262,8 @@ def _predates_revision(defence: Letter, letter: Letter) -> bool:
 def _defence(letter: Letter, drafted: str) -> dict[str, str]:
     """Return the defence section of a written ruling, taken from the last defence (弁明書); {} if there is no text.
 
-    If the decision was revised, the `drafted` reasons replace those of the defence.
+    If the decision was revised, the `drafted` reasons replace those of the defence, and an earlier defence is not used
+    at all.
     """
     if letter.kind != LetterKind.RULING:
         return {}

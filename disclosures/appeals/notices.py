@@ -73,7 +73,8 @@ def third_party_period(party: AppealParty) -> ThirdPartyPeriod | None:
 def awaits_decision(party: AppealParty) -> bool:
     """Return whether an objecting third party's two-week wait before disclosure starts only with a new decision.
 
-    That is so when the ruling on the appeal does not itself start the wait for them.
+    That is so when the request falls under the national Act, and the ruling on the appeal does not itself start the
+    wait.
     """
     is_under_act = party.appeal.case.regime == Regime.ACT
     wait = third_party_period(party)
@@ -115,8 +116,8 @@ def _was_told_of_the_decision(party: AppealParty) -> bool:
 def _stay_notices(party: AppealParty) -> dict[str, date]:
     """Return the party's notices about a stay (執行停止), as a dict from date field name to earliest sending day.
 
-    The requester is notified of the stay, and of its end unless the written ruling reports that. The appellant is
-    notified if it is lifted.
+    The requester is notified of the stay while it lasts, and of its end unless the written ruling reports that. The
+    appellant is notified if it is lifted. Notices already sent are included.
     """
     if (stay := last_stay(party.appeal)) is None:
         return {}

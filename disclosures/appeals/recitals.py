@@ -105,7 +105,7 @@ def _later_decisions(appeal: Appeal, names_parts: bool) -> Iterator[str]:
 def _upheld_decision(appeal: Appeal) -> str:
     """Return a phrase for what the ruling leaves in force of the decision, or "" if nothing.
 
-    It is used in the advice on suing under 行政事件訴訟法第14条第3項.
+    It is also "" for an inadmissible appeal. It is used in the advice on suing under 行政事件訴訟法第14条第3項.
     """
     if appeal.outcome_id is None:
         return ""

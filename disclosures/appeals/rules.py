@@ -114,8 +114,8 @@ def results_after(appeal: Appeal) -> list[OutcomeKind]:
 def results_allowed(appeal: Appeal) -> list[OutcomeKind]:
     """Return the results that a new decision on the request may have after the appeal's ruling.
 
-    If the overturned decision did not examine the data itself, the new one may still refuse it or find that it does not
-    exist.
+    A requester's appeal upheld without the review board allows only a full grant. Otherwise, if the overturned decision
+    did not examine the data itself, the new one may still refuse it or find that it does not exist.
     """
     if appeal.outcome is None or not overturns(appeal):
         return []
@@ -227,6 +227,6 @@ def first_served(appeal: Appeal) -> AppealParty | None:
 
 
 def rulings_on(outcome: Outcome) -> list[Appeal]:
-    """Return the appeals against the decision that have a ruling."""
+    """Return the appeals against the decision that have ended, by a ruling or by withdrawal."""
     rows = prefetches.active_rows(outcome.case, "appeals")
     return [row for row in rows if row.outcome_id == outcome.pk and row.ruled_on]

@@ -18,7 +18,10 @@ def appeal_years() -> set[int]:
 
 
 def results_after_appeal(year: int) -> list[tuple[str, str, str, int]]:
-    """Count a fiscal year's rulings, as rows of (original decision, ruling, result after the ruling, count)."""
+    """Count a fiscal year's rulings, as rows of (original decision, ruling, result after the ruling, count).
+
+    A withdrawn appeal counts as a ruling.
+    """
     days = (fiscal_year.first_day(year), fiscal_year.last_day(year))
     rows = (
         Appeal.objects.standing().filter(ruled_on__range=days).select_related("case", "outcome__case", "filed_against")

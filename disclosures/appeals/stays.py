@@ -56,13 +56,18 @@ def is_stayed(appeal: Appeal) -> bool:
 
 
 def open_stay_application(appeal: Appeal) -> AppealEvent | None:
-    """Return the appeal's undecided application for a stay of execution, or None."""
+    """Return the appeal's undecided application for a stay of execution; None if there is none or the
+    appeal has ended.
+    """
     events = _since_application(appeal)
     return events[0] if events and not any(event.kind in STAY_DECISIONS for event in events) else None
 
 
 def needs_stay_answer(appeal: Appeal) -> bool:
-    """Return whether an application for a stay has been decided but the applicant has not been notified yet."""
+    """Return whether an application for a stay has been decided but the applicant has not been notified yet.
+
+    Always False once the appeal has ended.
+    """
     kinds = {event.kind for event in _since_application(appeal)}
     return not kinds.isdisjoint(STAY_DECISIONS) and EventKind.STAY_ANSWERED not in kinds
 

@@ -131,7 +131,10 @@ class DecisionForm(NumberForm, DecideRequestForm):
         return OutcomeKind.ABSENT if is_held_by_nobody(self.case) else None
 
     def opinions(self) -> list[tuple[str, str]]:
-        """Return (label, text) pairs to show beside the form: each department's answer, and the parts to withhold."""
+        """Return (label, text) pairs to show beside the form: the departments' answers, and the parts to withhold.
+
+        The parts are left out if the draft decision already withholds data, or a decision is being revised.
+        """
         lines = []
         for referral in prefetches.active_rows(self.case, "referrals"):
             if referral.answered_on:

@@ -207,8 +207,9 @@ class RequestCasePage(CasePage[Letter]):
 
 
 def _encloses_cost(letter: Letter | None) -> bool:
-    """Return whether the letter is an issued, unsent decision notice that grants copies by post, which
-    need prepayment.
+    """Return whether the letter is an issued, unsent decision notice that grants copies by post, which need prepayment.
+
+    A notice that follows an appeal does not count.
     """
     if not (letter and letter.kind == LetterKind.DECISION and letter.stage == Status.ISSUED) or letter.appeal_id:
         return False

@@ -98,7 +98,7 @@ def is_finished(case: DisclosureRequest, on: date) -> bool:
 
 
 def close_if_finished(row: Letter | Outcome | Execution | Payment, years: int | None, on: date, actor: Actor) -> str:
-    """Close the row's request if a retention period in `years` is given and nothing remains to be done.
+    """Close the row's request if a retention period in `years` is given, nothing remains, and `actor` may close it.
 
     Returns a success message if it was closed, else "".
     """

@@ -149,9 +149,10 @@ class ResponsibleOrgans:
         return [document for document in documents if organ in self.of_document(document, outcome.organ)]
 
     def bodies(self) -> set[Body]:
-        """Return the kinds of body under the Act, such as assembly or clinic, of the departments that hold the data.
+        """Return the kinds of body under the Act, such as assembly or clinic, of the departments that may hold the
+        data.
 
-        The set is empty for a request under the former ordinance.
+        Without any department it is the ordinary kind. The set is empty for a request under the former ordinance.
         """
         if self.case.regime != Regime.ACT:
             return set()

@@ -99,7 +99,8 @@ def deadline_runs() -> Q:
     """Return a filter for the requests whose decision deadline is running: open ones, and those with an unsent
     decision.
 
-    A notice that came back undelivered was still sent in time, and a revised decision has no deadline.
+    A notice that came back undelivered was still sent in time, and a revised decision has no deadline. An unsent
+    decision does not count after the data subject's death or the representative's loss of authority.
     """
     unsent = Outcome.objects.standing().filter(~_was_posted(), case=OuterRef("pk"), notified_on=None, earlier=None)
     is_unsent = Q(Exists(unsent.exclude(kind=OutcomeKind.WITHDRAWN)), authority_lost_on=None, death_known_on=None)

@@ -22,7 +22,7 @@ class RegisteredPurpose:
 
 
 def registered_purposes(department: Department, on: date) -> list[RegisteredPurpose]:
-    """Return the purposes of the department's files, and then of its activities."""
+    """Return the purposes in force on `on` of the files, then the activities, of the department and its successors."""
     # A referral keeps its original department, while a reorganization moves the registers to the successors.
     departments = [department, *successors_on(department, on)]
     purposes = []

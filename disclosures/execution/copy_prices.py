@@ -74,7 +74,10 @@ def price_lines(quantity: Quantity, schedule: FeeSchedule | None) -> list[PriceL
 
 
 def cost_of(quantity: Quantity, schedule: FeeSchedule | None, method: str = Method.COPY) -> int | None:
-    """Return the cost in yen of making the copies, or None if a count or a unit price is missing."""
+    """Return the cost in yen of making the copies, or None if a needed count or unit price is missing.
+
+    Viewing costs 0, and online delivery is charged only for discs.
+    """
     if method == Method.READING or (method == Method.ONLINE and not quantity.discs):
         return 0
     lines = price_lines(Quantity(discs=quantity.discs) if method == Method.ONLINE else quantity, schedule)

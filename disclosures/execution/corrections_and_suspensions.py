@@ -61,7 +61,7 @@ class Remedy(NamedTuple):
 
 
 def remedies_of(case: DisclosureRequest) -> list[Remedy]:
-    """Return a Remedy for each holder of a requester's data that must correct it or suspend its use.
+    """Return a Remedy for each holder of data whose correction or suspension of use was granted, done or not.
 
     The list is empty until a decision granting the request was notified, or an appeal's ruling granted it.
     """
@@ -73,7 +73,7 @@ def remedies_of(case: DisclosureRequest) -> list[Remedy]:
 
 
 def remedy_of(holder: Referral | DisclosureRequest) -> Remedy | None:
-    """Return the granted correction or suspension of use of personal data that `holder` must carry out, or None.
+    """Return the granted correction or suspension of use that falls to `holder`, done or not, or None.
 
     `holder` is the referral to a department that holds the data, or the request itself if there is no such department.
     """
@@ -84,7 +84,8 @@ def remedy_of(holder: Referral | DisclosureRequest) -> Remedy | None:
 def remedied_on(case: DisclosureRequest) -> date | None:
     """Return the day by which all corrections or suspensions of use granted on a request were carried out.
 
-    Return None while any is outstanding, or if nothing was granted.
+    Return None while any is outstanding, or if nothing was granted. If the request was closed with no day recorded, the
+    day of the grant is used.
     """
     remedies = remedies_of(case)
     if any(one.is_owed for one in remedies):

@@ -145,7 +145,10 @@ class HandoverPlan:
         return told.online_days if self.method == Method.ONLINE else told.preparation_days
 
     def why_early(self, day: date) -> str:
-        """Return a message if a visit on `day` is earlier than the days offered in the notice or agreed, else ""."""
+        """Return a message if a visit on `day` is before the notice's first offered day and any agreed day.
+
+        Otherwise, or if the notice offers no days, return "".
+        """
         if not self.offered_days or day >= min(self.offered_days[0], self.wished_on or date.max):
             return ""
         return f"通知書では、{format_date(self.offered_days[0], 'weekday')}から実施できると案内しています。"
@@ -272,7 +275,11 @@ class HandoverPlan:
 
 
 def plans_of(case: DisclosureRequest, awaited: Sequence[AwaitedExecution], today: date) -> list[HandoverPlan]:
-    """Return a HandoverPlan for each `awaited` disclosure, and for each whose copies were requested after viewing."""
+    """Return a HandoverPlan for each `awaited` disclosure, and for others with a pending application (申出).
+
+    The latter, such as copies requested after viewing, count only while the disclosure is still offered and not every
+    document is copied or given up.
+    """
     outcomes = [row.outcome for row in awaited]
     plans = [HandoverPlan(outcome, today) for outcome in outcomes]
     for outcome in prefetches.active_rows(case, "outcomes"):

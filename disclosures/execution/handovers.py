@@ -62,7 +62,8 @@ def parts_key(document: Document) -> int:
 def disclosed_by(outcome: Outcome) -> list[DisclosedDocument]:
     """Return the documents that the decision discloses, each with the state of its handover.
 
-    An execution from an earlier release lists no documents, and counts for all those of its decision.
+    The list is empty once the request is erased. An execution from an earlier release lists no documents, and counts
+    for all those of its decision.
     """
     case, decision = outcome.case, decision_in_force(outcome)
     names = {one: name for one, name in document_names(case).items() if one.outcome_id == outcome.pk}
@@ -93,7 +94,7 @@ def notified_disclosures(case: DisclosureRequest) -> list[list[DisclosedDocument
 
 
 def documents_left(case: DisclosureRequest) -> list[DisclosedDocument]:
-    """Return the disclosed documents, across all the request's decisions, that still have to be handed over."""
+    """Return the documents of the request's notified decisions still to be handed over; [] if it has lapsed."""
     return [one for some in notified_disclosures(case) for one in some if one.is_left]
 
 

@@ -50,7 +50,8 @@ class Defaults:
     def of(self, blank: Blank) -> str:
         """Return the default text for a fill-in blank of a disclosure notice, from the office's settings.
 
-        Return "" if there is no setting or it does not suit this request.
+        Return "" if there is no setting or it does not suit this request. Unset hours fall back to the service
+        counter's.
         """
         value = None if (name := _setting(blank)) in self.unfit else getattr(self.policy, name, None)
         if value is not None and name.endswith("_day"):

@@ -57,7 +57,8 @@ _EARLIER = {"to_name": "name", "to_postcode": "postcode", "to_address": "address
 def current_facts(letter: Letter, words: Words, person: Mapping[str, str]) -> list[Fact]:
     """Return the current values of the letter's placeholders as facts for comparison, the addressee first.
 
-    The page numbers of redactions are omitted, because a letter may be drafted before the redaction is done.
+    Those in `_NOT_COMPARED` are left out. So are the page numbers of redactions, because a letter may be drafted before
+    the redaction is done.
     """
     dated = copy(letter)
     dated.paper_day = counted_from(letter, words)
@@ -107,9 +108,10 @@ def _recorded_value(letter: Letter, words: Words, name: str) -> str:
 
 @request_cache_scope()
 def changes_of(letter: Letter, words: Words) -> list[ChangedFact]:
-    """Return the facts that have changed in the request since the draft was made; [] for a letter that is not a draft.
+    """Return the facts that have changed in the request since the draft was made.
 
-    The caller must write the access log before showing the result.
+    Return [] if the letter is not a draft, or its subject was revoked. The caller must write the access log before
+    showing the result.
     """
     if letter.status != PaperStatus.DRAFT:
         return []
@@ -149,7 +151,8 @@ def _is_only_reworded(letter: Letter, change: ChangedFact) -> bool:
 def new_addressee(letter: Letter, words: Words) -> list[ChangedFact]:
     """Return the changes to the addressee's name or address since drafting, for an issued letter not yet delivered.
 
-    The issued letter stays unchanged, but must not be posted to the old address.
+    The issued letter stays unchanged, but must not be posted to the old address. Return [] for a returned letter that
+    is resent unchanged, which gets `new_cover` instead.
     """
     stages = [Status.ISSUED] if letter.is_resent_as_issued else [Status.ISSUED, UNDELIVERED]
     if redraft_merge.FACTS not in words or letter.stage not in stages:
@@ -173,7 +176,7 @@ def new_cover(letter: Letter) -> Words:
 def new_figures(letter: Letter, words: Words) -> list[ChangedFact]:
     """Return how the documents' details and the copy fee have changed since an issued decision notice was drafted.
 
-    The details include the number of sheets. Returns [] for any other letter.
+    The details include the number of sheets. Returns [] for any other letter, or if the request has no prepared copy.
     """
     is_issued = letter.kind == LetterKind.DECISION and letter.stage in (Status.ISSUED, Status.SENT, UNDELIVERED)
     if not is_issued or redraft_merge.FACTS not in words or not letter.case.copies.exists():
@@ -207,7 +210,8 @@ def pin_period_start(words: Words, day: date) -> None:
 def contradiction_blockers(letter: Letter, words: Words) -> Iterator[Blocker]:
     """Yield a Blocker for each edited passage of a letter that contradicts the disclosure request's stored data.
 
-    The opening paragraph (前文) and the sections are checked.
+    The verdict in the opening paragraph (前文) and the sections that print recorded facts are checked. A confirmed
+    correction of a clerical error passes.
     """
     sections = {one["key"]: one for one in words["sections"]}
     if (verdict := words.get("verdict")) and _VERDICT.findall(words["lead"]) != verdict:

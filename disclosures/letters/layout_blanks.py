@@ -30,9 +30,10 @@ def with_names(path: Path, text: str) -> str:
 
 
 def unnamed_blank_error(path: Path, text: str) -> str:
-    """Return an error message if a disclosure notice's template text has a date, time or amount with no placeholder.
+    """Return an error message if a disclosure notice's template has an unnamed blank for a date, time or amount.
 
-    Such a value would be printed without being stored. Otherwise return "".
+    A postage written out as a figure is an error too. Such a value would be printed without being stored. Otherwise
+    return "".
     """
     if not _offers_execution(path, text):
         return ""

@@ -78,7 +78,8 @@ def _principal_address_warnings(letter: Letter, words: Words) -> Iterator[str]:
 def _absent_items(letter: Letter, words: Words) -> list[str]:
     """Return the captions of the required items that the letter's disclosure section (開示の実施) does not mention.
 
-    This only leads to a warning, because the writer may have used other wording.
+    Only notices of disclosure under the Act are checked, so not the assembly's. This only leads to a warning, because
+    the writer may have used other wording.
     """
     if not tells_disclosure(letter) or letter.case.regime != Regime.ACT:
         return []

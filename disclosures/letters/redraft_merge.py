@@ -99,7 +99,8 @@ def _with_new_facts(typed: str, fresh: str, old: Words, new: Words) -> tuple[str
     """Swap the facts, such as dates, that changed between a letter's `old` and `new` draft in two of its texts.
 
     Return the user's edited text `typed` with the new values, and the regenerated text `fresh` with the old ones. The
-    hash of the second shows whether only those values have changed.
+    hash of the second shows whether only those values have changed. A fact is swapped only if it occurs equally often
+    in both texts.
     """
     for one in changes(old.get(FACTS), [Fact(name, *pair) for name, pair in new.get(FACTS, {}).items()]):
         if one.before and one.after and typed.count(one.before) == fresh.count(one.after) > 0:

@@ -72,7 +72,10 @@ def _open_items(words: Words, text: str) -> list[str]:
 
 
 def validation_errors(letter: Letter, words: Words) -> list[Blocker]:
-    """Return all Blockers that must be fixed before the draft can be issued."""
+    """Return the Blockers that must be fixed before the draft can be issued.
+
+    For a field that is still unfilled, other errors are left out.
+    """
     is_unnumbered = not alphanumerics(letter.number) or _has_blank(letter.number)
     found = [Blocker.in_field("number", "文書番号", "未記入です", BLANK)] if is_unnumbered else []
     if is_outside_the_act(letter.case, letter.organ) and ACT_CITATION.search(words["lead"]):
@@ -188,7 +191,7 @@ def _missing_period(letter: Letter, words: Words) -> Iterator[Blocker]:
     """Yield a Blocker if a letter that demands a correction (補正) sets no period or future deadline.
 
     The law requires a reasonable period, 「相当の期間を定めて」 (法第77条第3項, 第91条第3項, 第99条第3項;
-    行政不服審査法第23条).
+    行政不服審査法第23条). Only requests under the Act are checked.
     """
     if letter.kind not in _WITH_PERIOD or letter.case.regime != Regime.ACT:
         return
@@ -239,7 +242,10 @@ def why_outdated(letter: Letter, words: Words) -> str:
 
 
 def has_old_layout(letter: Letter, words: Words) -> bool:
-    """Return whether the letter was drafted by an earlier release, before letters had a letterhead."""
+    """Return whether the letter was drafted by an earlier release, before letters had a letterhead.
+
+    Always false for a letter dated before the Act took effect.
+    """
     return letter.paper_day >= ACT_BEGINS and "receipt" not in words
 
 

@@ -151,9 +151,9 @@ def enter(words: Words, name: str, value: str) -> None:
 def sync_with_text(words: Words, paper_day: date) -> set[str]:
     """Update a letter's stored dates, times and amounts from its edited text.
 
-    Return the names of the previously known values whose line was reworded. Text written exactly in a value's place
-    becomes that value. In a reworded line, a value is kept only if the text still contains it. Every other value
-    becomes unknown.
+    Return the names of the previously known values whose line was reworded. An unchanged line keeps its values, and
+    text written exactly in a value's place becomes that value. In a reworded line, a value is kept only if its section
+    still contains it exactly once. Every other value becomes unknown.
     """
     if not is_stored_in(words):
         return set()

@@ -42,8 +42,9 @@ def postal_lead_time(first_day: date, paper_day: date) -> timedelta:
 def postpone_offered_days(letter: Letter, words: Words, since: date, offered: Sequence[date]) -> None:
     """Postpone the visit dates that a draft letter offers, if its new date leaves the requester too little notice.
 
-    `since` is the letter's former date. The period keeps its length, as `_RULE` explains to users. If the letter grants
-    a preferred date or corrects an earlier letter, only a first day that has become impossible is moved.
+    `since` is the letter's former date. The period keeps its length, as `_RULE` explains to users; one that is wholly
+    past is left alone. If the letter grants a preferred date or corrects an earlier letter, only a first day that has
+    become impossible is moved.
     """
     earliest = max(letter.paper_day, objection_period.first_day(letter) or date.min)
     if not offered or _are_fixed(letter, words):

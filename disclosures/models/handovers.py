@@ -17,7 +17,7 @@ from nerima_core.history.soft_delete import SoftDeleteQuerySet
 
 class HandoverQuerySet(SoftDeleteQuerySet):
     def standing(self) -> Self:
-        """Exclude handovers of documents that were revoked, or whose recorded disclosure (`execution`) was revoked."""
+        """Exclude revoked handovers, and those whose recorded disclosure (`execution`) was revoked."""
         return super().standing().exclude(execution__is_removed=True)
 
 

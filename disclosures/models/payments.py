@@ -56,8 +56,8 @@ class Payment(AboutRequest, TrackedModel):
     kind = models.CharField("区分", max_length=8, choices=PaymentKind)
     amount = models.PositiveIntegerField("金額（円）")
     paid_on = models.DateField("受領、減免または還付をした日")
-    # The figures printed on the receipt, unaffected by later changes to the copies. `postage` is null if the payment
-    # was recorded with its execution, and in rows of earlier releases.
+    # The figures printed on the receipt, unaffected by later changes to the copies. `postage` is null for a waiver or
+    # refund, if the payment was recorded with its execution, and in rows of earlier releases.
     postage = models.PositiveIntegerField("うち送付の費用（円）", null=True, blank=True)
     sheets = models.PositiveIntegerField("写しの枚数", null=True, blank=True)
     colour_sheets = models.PositiveIntegerField("うちカラーの枚数", null=True, blank=True)

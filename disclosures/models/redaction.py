@@ -196,7 +196,10 @@ class Copy(AboutRequest, TrackedModel):
 
     @classmethod
     def made_in(cls, departments: Iterable[int]) -> Q:
-        """Return a filter for copies whose maker has the privacy office role in one of `departments`."""
+        """Return a filter for copies whose maker is assigned the privacy office role in one of `departments`.
+
+        The assignment's dates are ignored, so a past one counts too.
+        """
         return Q(
             maker__assignments__role="office",
             maker__assignments__department__in=departments,

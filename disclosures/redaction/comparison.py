@@ -207,8 +207,8 @@ def left_legible(
 ) -> Iterator[tuple[str, Content]]:
     """Yield (kind, content) for each place on a page where withheld content may be legible despite the `black` boxes.
 
-    Each character is reported once, with the longest word that contains it. `kana` has readings of the words that are
-    known from elsewhere.
+    A match whose legible characters were all reported already is skipped, so pass `words` longest first. `kana` has
+    readings of the words that are known from elsewhere.
     """
     text, told = layout.page, set[int]()
     mentions = mentions or Mentions(words, kana)

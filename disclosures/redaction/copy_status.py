@@ -137,7 +137,7 @@ class RedactionState:
 
     @cached_property
     def obstacles(self) -> list[Blocker]:
-        """All Blockers in the pages and marks that prevent making a copy. Callers must also check `basis.obstacle`."""
+        """The Blockers in the pages and marks that prevent making a copy. Callers must also check `basis.obstacle`."""
         if not self.included:
             return [Blocker("写しにするページの添付")]
         bare = [str(part.number) for part in self.basis.parts if part.key not in self.marked]
@@ -197,7 +197,10 @@ class RedactionState:
 
     @property
     def copy(self) -> Copy | None:
-        """The document's latest Copy, or None if there is none or the pages, marks or decision have changed since."""
+        """The document's latest Copy, or None if there is none or the pages, marks or decision have changed since.
+
+        It is also None while `basis.obstacle` rules out a copy.
+        """
         is_current = self.latest and self.latest.fingerprint == self.fingerprint and not self.basis.obstacle
         return self.latest if is_current else None
 

@@ -168,7 +168,7 @@ class EditorScreen:
     def hits(self) -> list[tuple[int, str, Content]]:
         """The occurrences of the selected suggestion's text as (mark id, page or document label, content).
 
-        Those on the current page come first.
+        Those on the current page come first, followed by at most `_MOST_HITS` from other pages.
         """
         if self.group is None:
             return []

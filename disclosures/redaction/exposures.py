@@ -49,7 +49,10 @@ class Exposures(NamedTuple):
 
 
 def find_in_sent_letters(case: DisclosureRequest) -> Iterator[Exposure]:
-    """Yield an Exposure for each blacked-out word, and each title withheld by a later decision, in a sent letter."""
+    """Yield an Exposure for each blacked-out word, and each title withheld by a later decision, in a sent letter.
+
+    Letters to authorities are skipped, and so are titles in a letter to a third party.
+    """
     letters = _sent_letters(case)
     if not letters:
         return

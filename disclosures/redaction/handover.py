@@ -85,7 +85,7 @@ def offers(drafts: Sequence[RedactionState], user: User | None) -> Iterator[Offe
 def note_flattened(folder: PrivateFolder, content: bytes, user: User) -> None:
     """Let the user who confirmed a flattened PDF's pages choose it as the copy to hand to a requester.
 
-    The choice lasts until the PDF's temporary `folder` expires.
+    The choice lasts until the PDF's temporary `folder` expires. Only the user's latest 20 are offered.
     """
     folder.write_json("confirmed", [digest_of(content), folder.read_json("pages")])
     keys = dict.fromkeys([str(folder.key), *cache.get(_flattened_cache_key(user), [])])

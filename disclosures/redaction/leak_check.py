@@ -33,7 +33,8 @@ class HiddenWords:
     def in_text(self, text: str) -> list[str]:
         """Return the blacked-out words and their readings that occur in `text`, sorted.
 
-        If the text contains a document's title, partial names and variant spellings in that title count too.
+        Readings of up to `_SHORT_READING` kana are ignored. If the text contains a document's title, partial names and
+        variant spellings in that title count too.
         """
         if not self.hidden:
             return []

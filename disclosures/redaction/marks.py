@@ -96,7 +96,7 @@ def marks_in(case: DisclosureRequest) -> QuerySet[Mark]:
 
 
 def hidden_words(case: DisclosureRequest) -> set[tuple[str, str]]:
-    """Return (text, kana reading) for everything blacked out in the request. The reading is "" if unknown."""
+    """Return (text, kana reading) for each known text blacked out in the request. The reading is "" if unknown."""
     marks = marks_in(case).filter(state=MarkState.ACCEPTED).only("content")
     contents = (content_of(mark, case.key) for mark in marks)
     return {(text, one.reading) for one in contents for text in (one.text, one.passage) if folded(text)}

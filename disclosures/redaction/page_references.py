@@ -100,7 +100,8 @@ def quoted_words(letter: Letter, words: Mapping[str, Any]) -> Iterator[tuple[Map
     """Yield (section, words) for each section of a letter that reveals blacked-out words to its addressee.
 
     Any such word counts where a decision notice describes the requested documents. Elsewhere only names and words from
-    titles count, because a date or place there may come from the law or the addressee.
+    titles count, because a date or place there may come from the law or the addressee. Letters to authorities are not
+    checked.
     """
     if letter.kind in TO_AUTHORITIES or not has_originals(letter.case):
         return

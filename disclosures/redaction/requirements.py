@@ -18,8 +18,10 @@ def needs_redaction(document: Document) -> bool:
 
 
 def is_delivered_as_file(document: Document) -> bool:
-    """Return whether the requester wants the document as electronic data, which requires a copy made
-    from the original.
+    """Return whether the requester wants electronic data, which requires a copy made from the original.
+
+    Once the document is decided, the request's latest application (申出) counts, whichever decision it is for. Without
+    one, the method wished for in the request counts.
     """
     applications = prefetches.active_rows(document.case, "applications") if document.outcome_id else []
     return bool((applications[-1].method if applications else document.case.wished_method) == Method.ONLINE)

@@ -19,7 +19,10 @@ _TITLE = "写しの作成"
 
 
 def copies(progress: RequestProgress) -> Iterator[Step]:
-    """Yield a single step that covers the redacted copies of all the request's documents, if any are needed."""
+    """Yield a single step that covers the redacted copies of all the request's documents, if any are needed.
+
+    Nothing is yielded for a user who may not edit redactions.
+    """
     case, documents = progress.case, progress.rows("documents")
     if "edit_redaction" not in progress.may or case.kind != RequestKind.DISCLOSURE or not documents:
         return

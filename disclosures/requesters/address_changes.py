@@ -10,7 +10,10 @@ _PARTS = {"name": "to_name", "postcode": "to_postcode", "address": "to_address"}
 
 
 def changed_addressee(letter: Letter, words: Words) -> Words:
-    """Return the current name and address for a sent letter if they have changed since drafting; otherwise {}."""
+    """Return the current name and address for a sent letter if either has changed since drafting; otherwise {}.
+
+    A letter that has no postal address, such as one to another body, always gives {}.
+    """
     if not letter.sent_on or not drafting.has_address(letter):
         return {}
     fresh = drafting.draft(letter, person_of(letter.case))

@@ -11,7 +11,7 @@ from nerima_core.web.steps import Step
 def own_wish(progress: RequestProgress) -> Iterator[Step]:
     """Yield the step of confirming the data subject's own wish, for a request by an appointed representative.
 
-    It is required until the decision, and can still be recorded until the request is closed.
+    It is required until the decision, and is still offered until the request is closed or lapses (`lapsed_on`).
     """
     case, title = progress.case, "本人の意思の確認"
     if not is_by_mandate(case):

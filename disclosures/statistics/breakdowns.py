@@ -1,7 +1,7 @@
 """Break down (内訳) a fiscal year's requests by month, organ and kind of requester, with their outcomes and copies.
 
-The counting is done in the database. Everything is attributed to the month in which its request was received, and each
-decision counts separately.
+The counting is done in the database. Everything is attributed to the month in which its request was received. Each
+decision counts separately, except one that revises an earlier decision.
 """
 
 from collections import Counter, defaultdict
@@ -81,7 +81,8 @@ class Breakdown:
 def breakdowns(year: int) -> list[Breakdown]:
     """Return the fiscal year's request statistics by month, organ and kind of requester, as three tables.
 
-    Each cell also has the previous year's figure. This takes five queries, however many requests there are.
+    Each cell also has the previous year's figure, or None if that year had no requests. This takes five queries,
+    however many requests there are.
     """
     counts = _count((year, year - 1))
     measures = list(_measures(year, _total(counts[year, MONTH])))

@@ -1,6 +1,6 @@
 """Immediate notifications about a new incident or a newly assigned preventive measure.
 
-They are also sent by email, so they contain no free text that a user entered.
+They are also sent by email, so they leave out the titles and descriptions that users entered.
 """
 
 from datetime import date
@@ -19,7 +19,10 @@ from nerima_core.organization.models.users import in_service
 
 
 def alert_office(incident: Incident, on: date, actor: Actor, *, is_accepted: bool) -> None:
-    """Notify the privacy office's staff and head of a new incident, and the IT section too if it is a cyberattack."""
+    """Notify the privacy office's staff and head of a new incident, and the IT section too if it is a cyberattack.
+
+    `actor` is not notified.
+    """
     charges, staff, text = Assignment.objects.as_of(on), holders([Role.OFFICE], on), _text(incident)
     offices = charges.filter(role=Role.OFFICE, stands_in_for=None).values("department")
     heads = charges.filter(role=Role.HEAD, department__in=offices).values("user")

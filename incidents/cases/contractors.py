@@ -43,7 +43,10 @@ def contract_of(incident: Incident) -> OutsourcingVersion | None:
 
 
 def has_unlisted_subcontractor(incident: Incident) -> bool:
-    """Return whether the incident happened at a subcontractor that none of its company's outsourcing records lists."""
+    """Return whether the incident happened at a subcontractor that none of its company's outsourcing records lists.
+
+    Return False if the incident has no contract.
+    """
     if incident.actor != ActorKind.SUBCONTRACTOR or incident.outsourcing_id is None:
         return False
     versions = OutsourcingVersion.objects.filter(outsourcing=incident.outsourcing_id, valid_from__isnull=False)
@@ -55,8 +58,9 @@ def has_unlisted_subcontractor(incident: Incident) -> bool:
 
 
 def require_one_company(incident: Incident) -> None:
-    """Raise ValidationError if the incident selects one of its outsourcing's contractors but names
-    another as partner.
+    """Raise ValidationError if the incident selects one contractor of its outsourcing but names another as partner.
+
+    An incident at a subcontractor is not checked.
     """
     if not incident.contract_version_id or incident.actor == ActorKind.SUBCONTRACTOR:
         return

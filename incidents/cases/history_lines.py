@@ -10,9 +10,10 @@ _POSITION = "順"
 
 
 def tidy_history(entries: Sequence[HistoryEntry]) -> Iterator[HistoryEntry]:
-    """Yield the history entries for display, newest first, relabelled and without empty edits.
+    """Yield the history entries for display, newest first, relabelled and with empty edits tidied away.
 
-    One HTTP request often writes under several actions, so entries are cleaned up per request.
+    One HTTP request often writes under several actions, so entries are cleaned up per request. An empty edit stays if
+    its request wrote nothing else, or if it had no request.
     """
     for request, group in groupby(entries, key=lambda entry: entry.after.request_id):
         lines = [_for_display(entry) for entry in group]

@@ -34,9 +34,10 @@ class Commitment(NamedTuple):
 
 
 def unknown_items() -> QuerySet[StatementSection]:
-    """Return the sections that an incident's latest final report (確報) under each law left as unknown.
+    """Return the sections that an incident's latest sent final report (確報) under each law left as unknown.
 
-    A section counts if it has a follow-up date, or if its text says that it is unknown or still open.
+    A section counts if it has a follow-up date, or if its text says that it is unknown or still open. Cancelled
+    incidents, and those whose records were disposed of, are left out.
     """
     finals = Statement.objects.sent().filter(kind=StatementKind.FINAL)
     later = finals.filter(incident=OuterRef("incident"), law=OuterRef("law"), pk__gt=OuterRef("pk"))

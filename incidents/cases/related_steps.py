@@ -48,7 +48,10 @@ def earlier_day_steps(incident: Incident, may: Collection[str]) -> Iterator[Step
 
 
 def other_organ_steps(incident: Incident, duties: Duties, may: Collection[str]) -> Iterator[Step]:
-    """Yield an optional step to register a separate incident if a reportable one involves several organs (実施機関)."""
+    """Yield an optional step to register a separate incident if a reportable one involves several organs (実施機関).
+
+    There is none once the incident is closed or has a related incident.
+    """
     if "report_related_incident" not in may or not duties.found or incident.status == IncidentStatus.CLOSED:
         return
     others = "、".join(organs_of(incident)[1:])

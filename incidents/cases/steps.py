@@ -197,8 +197,10 @@ class IncidentProgress(ReportSteps, NoticeSteps, PublicationSteps):
             yield explanation_step(self.incident, self._standing, must_review=must_review)
 
     def _updates(self, *audiences: Audience) -> Iterator[Step]:
-        """Yield a step for each of `audiences`, such as the press, that must be told that the incident's
-        facts changed.
+        """Yield a step for each of `audiences`, such as the press, that should be told that the incident's facts
+        changed.
+
+        Updates that are a legal duty are left out. A user without the `waive_update` permission gets no steps.
         """
         if "waive_update" not in self.may:
             return

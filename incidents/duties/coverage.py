@@ -112,8 +112,10 @@ def report_gap(last: Coverage, now: Coverage, law: Law) -> str:
 
 
 def report_changes(last: Coverage, now: Coverage, law: Law) -> str:
-    """Describe all changes since the last report under `law`, both additions and what is no longer true,
-    or return "".
+    """Describe the changes since the last report under `law`, both additions and what is no longer true, or return "".
+
+    If the incident was cancelled or restored since, only that is described. A count that fell is not mentioned if
+    another grew.
     """
     if last.is_cancelled or now.is_cancelled:
         return "" if last.is_cancelled == now.is_cancelled else "事故の取消し" if now.is_cancelled else "事故の復元"
@@ -148,7 +150,8 @@ def has_changed_items(before: Coverage, now: Coverage) -> bool:
 def _added_words(before: Coverage, now: Coverage) -> str:
     """Describe the data items added between the two snapshots, or return "" if none.
 
-    This relies on the editing user's statement that items were added. An edit that was reverted adds none.
+    An addition counts if the editing user stated it, or if the flag for My Number or sensitive information was turned
+    on. An edit that was reverted adds none.
     """
     is_added = now.item_additions > before.item_additions and now.items != before.items
     return _item_words("追加された", is_added, _marked_items(before, now))
@@ -160,8 +163,9 @@ def _removed_words(before: Coverage, now: Coverage) -> str:
 
 
 def _marked_items(before: Coverage, now: Coverage) -> list[str]:
-    """Return the labels of the flagged data items (My Number, sensitive information) that `now` has and
-    `before` lacks.
+    """Return the labels of the flagged data items (My Number, sensitive information) that `now` has and `before` lacks.
+
+    Sensitive information counts only if `before` ruled it out, not if it was unknown (None).
     """
     marked = ["個人番号"] if now.has_my_number and not before.has_my_number else []
     if now.has_special_care and before.has_special_care is False:

@@ -104,6 +104,7 @@ class NoticeGroups:
         """Return an error message if a notice is recorded for more `persons` than its group has; otherwise "".
 
         `reach` is the group, such as those not yet notified. `own` is the number that the edited record already counts.
+        Nothing is checked while `total` is unknown.
         """
         rooms: dict[str, int] = {Reach.TOLD: self.reached + self.dropped, Reach.UNDELIVERED: self.reached}
         rooms |= {Reach.RETURNED: self.returned, Reach.ADDED: self.owed_again + self.dropped if self.owed_again else 0}
@@ -163,7 +164,8 @@ def groups_of(
 def _fit_to_total(groups: NoticeGroups, total: int, unaffected: int) -> NoticeGroups:
     """Return the groups adjusted to add up to `total`.
 
-    If the count fell, it is unknown who was removed, so the undelivered and exempt groups keep their entered numbers.
+    If the count fell, it is unknown who was removed, so the undelivered and exempt groups keep their entered numbers as
+    far as `total` allows.
     """
     entered = groups.returned + min(groups.excused_by_number, groups.excused)
     room = max(total - entered, 0)

@@ -75,7 +75,10 @@ class PastFacts:
         return record.pk if record else 0
 
     def exemptions(self, incident: Incident, day: date, now: Coverage) -> list[Exemption]:
-        """Return the incident's decisions not to notify the persons, up to `day` and oldest first."""
+        """Return the incident's decisions not to notify the persons, up to `day` and oldest first.
+
+        If none has a snapshot (`FactRecord`), return the current decision, if any, whatever its date.
+        """
         decided = self._exemptions[incident.pk]
         if incident.notice_exemption and not decided:
             return [_exemption(exemption_of(incident), now, 0)]

@@ -142,6 +142,8 @@ def sections_of(subjects: Sequence[Subject], occasion: Occasion, wording: Wordin
 def _with_news_first(sections: list[DraftedSection]) -> list[DraftedSection]:
     """Move the current status (現在の状況) and secondary damage before the overview, which a follow-up's readers
     already know.
+
+    Nothing is moved if there is no status section or no overview.
     """
     news = [section for section in sections if section.key in ("state", "secondary_damage")]
     if not any(section.key == "state" for section in news):

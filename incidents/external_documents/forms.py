@@ -113,7 +113,8 @@ class OutwardPaperForm(TwoColumnForm):
         return given
 
     def arguments(self) -> dict[str, Any]:
-        """Return the service's keyword arguments, with only the section texts that the user changed.
+        """Return the service's keyword arguments, whose `texts` are the addressee and the sections that the user
+        changed.
 
         An unchanged field may contain an earlier version's text. The preview calls this even if the form has errors.
         """

@@ -92,7 +92,7 @@ def _bundle_with_letter(release: Statement, letter: Statement | None, actor: Act
 
 
 def regenerate_draft(draft: Statement, actor: Actor) -> None:
-    """Regenerate the draft of an incident's letter or press release from the current public explanations.
+    """Regenerate a draft letter, press release or council report from the current public explanations.
 
     The draft keeps its addressee and number. Text that the office wrote is kept in sections marked as removed, to be
     shown beside the draft. Raises AccountNotReady, DomainError.

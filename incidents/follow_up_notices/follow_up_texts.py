@@ -24,9 +24,10 @@ REPORT_HEADING = "前回の報告からの追加・変更"
 
 
 def last_paper(statement: Statement, incident: Incident) -> Message | None:
-    """Return the last document sent to the statement's audience, or None if there is none up to the statement's date.
+    """Return the last document sent to the statement's audience, as `MessageLog.last_to` chooses it.
 
-    Calls and visits do not count, so a letter that follows one is still the first.
+    Return None if there is none, or if it was sent after the statement's date. Calls and visits do not count, so a
+    letter that follows one is still the first.
     """
     if statement.kind not in AUDIENCE_OF:
         return None

@@ -80,8 +80,8 @@ class MessageLog:
     def last_to(self, audience: str, law: str = "") -> Message | None:
         """Return the last document about the incident that was sent to `audience` under `law`, or None.
 
-        The affected persons may have received different notices. For them, take each person's latest, and return the
-        oldest of those.
+        The affected persons may have received different notices, including calls and visits. For them, ignore `law`,
+        take each person's latest notice, and return the oldest of those.
         """
         if audience == Audience.PERSONS:
             return next((message for message, _ in self.last_notices()), None)
@@ -161,7 +161,7 @@ def _without(groups: list[tuple[Message, int]], persons: int) -> list[tuple[Mess
 def logs_of(keys: tuple[int, ...]) -> dict[int, MessageLog]:
     """Return a dict from incident ID to its message log.
 
-    It takes four queries for any number of incidents, or one if no messages were sent.
+    It takes at most four queries for any number of incidents.
     """
     logs: dict[int, MessageLog] = defaultdict(MessageLog)
     for message in sorted(_messages(records_of(keys)), key=lambda message: (message.day, message.record.pk)):

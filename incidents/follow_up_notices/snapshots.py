@@ -137,9 +137,10 @@ def _item_words(incident: Incident) -> str:
 
 
 def compare(then: Snapshot, now: Snapshot, *, with_new: bool = False) -> list[Change]:
-    """Return the facts that differ between two snapshots.
+    """Return the facts that differ between two snapshots, ignoring punctuation and a mere rewording of the data items.
 
-    `with_new` also includes every fact that was blank and is now set.
+    A fact that was blank and is now set counts only if it is a main one, such as the cause, or reveals a risk or
+    damage. `with_new` includes every such newly set fact.
     """
     changes = []
     for name, label in _LABELS.items():
@@ -194,7 +195,8 @@ def _is_untrue(name: str, then: Snapshot, now: Snapshot) -> bool:
 def _figures_contradict(then: Coverage, now: Coverage) -> bool:
     """Return whether the current counts contradict the earlier ones.
 
-    Adding a breakdown or another unit does not, and neither does confirming an approximate count as exact.
+    Adding a breakdown or another unit does not. Neither does confirming the same number as exact, unless it was given
+    as an upper bound.
     """
     if any(now.counts.get(unit) != number for unit, number in then.counts.items()):
         return True

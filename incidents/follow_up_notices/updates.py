@@ -133,8 +133,9 @@ def updates_of(
 ) -> list[Update]:
     """Return the changes to the incident that each audience, such as the press, has not yet been told of.
 
-    Those that the office decided not to send are included. Pass `log` and `standing` if they were already loaded for a
-    list of incidents.
+    Those that the office decided not to send are included. Only the public page is checked if the incident is not yet
+    accepted, or is closed without `owes_updates`; a cancelled one without it has none. Pass `log` and `standing` if
+    they were already loaded for a list of incidents.
     """
     if incident.status == IncidentStatus.CANCELLED:
         return list(cancellation_updates(incident, log)) if incident.owes_updates else []
@@ -172,10 +173,10 @@ def cancellation_updates(incident: Incident, log: MessageLog | None = None) -> I
 
 
 def _report_updates(incident: Incident, duties: Duties, log: MessageLog) -> Iterator[Update]:
-    """Yield a needed follow-up for each law under which an incident's facts changed since its report to the regulator.
+    """Yield a needed follow-up for each law under which an incident's report to the regulator is no longer true.
 
-    The regulator is the Personal Information Protection Commission. A law whose final report (確報) is still due is
-    skipped, because that report will cover the changes.
+    The regulator is the Personal Information Protection Commission. A law under which a report is still due, such as
+    the final report (確報), is skipped unless that report can be waived, because it will cover the changes.
     """
     for law in Law:
         last = log.last_to(Audience.STATE, law)
@@ -216,10 +217,11 @@ def explanation_updates(
     account: PublicExplanation,
     asked: Collection[str],
 ) -> list[Update]:
-    """Return a needed follow-up for each audience whose last public explanation of the incident differs from `account`.
+    """Return the follow-ups needed for audiences whose last public explanation of the incident differs from `account`.
 
     An audience whose last message is not tied to a version of the explanation counts only if it is in `asked`, so that
-    neither a software upgrade nor a call entered late creates a task.
+    neither a software upgrade nor a call entered late creates a task. Changes that the legal duty to notify already
+    covers are left out, and so are mere additions to a posted press release.
     """
 
     def news(message: Message | None, key: str) -> list[ChangedFact]:
@@ -279,7 +281,8 @@ def _posting_update(
 def is_still_true(release: Message, standing: ExplanationStatus) -> bool:
     """Return whether the press release is still accurate, because the public explanation has only gained lines since.
 
-    A release made without a version counts as accurate while the explanation has only one version.
+    A release made without a version counts as accurate while the explanation has only one version. Return False if
+    there is no explanation, or if changed facts may have made it untrue.
     """
     if standing.account is None or standing.may_be_untrue:
         return False

@@ -182,7 +182,7 @@ def _count_judged_items() -> None:
 
 
 def _total_published_figures() -> None:
-    """Add the total to each incident's stored snapshot of its published counts, where it is missing.
+    """Add the missing total to each incident's stored snapshot of its published counts, if they are still current.
 
     Earlier releases listed the counts without their total, and that must not look like a changed fact.
     """

@@ -62,7 +62,8 @@ class DepartmentDirectory:
         """Return the imported departments with the names to store, keeping the incident's spelling for those it already
         has.
 
-        Raises UnknownValueError if `asks` is set and a new name matches no single department.
+        If `told` is None, return them unchanged. Raises UnknownValueError if `asks` is set and a new name that is not
+        marked （名称のみ） matches no single department.
         """
         if told is None:
             return list(said)

@@ -10,7 +10,7 @@ from incidents.importing.table_book import DEPARTMENTS, KIND, NUMBER
 from nerima_core.exchange.drafts import Remark
 from nerima_core.exchange.rows import Record
 
-_MERGED = 3  # a row without a number (番号) continues the one above if this many cells are merged
+_MERGED = 3  # the fewest merged cells with which a row without a number (番号) can continue the one above
 
 
 def merge_continuation_rows(records: Sequence[Record]) -> list[Record]:

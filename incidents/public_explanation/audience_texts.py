@@ -64,7 +64,8 @@ def is_progress(changes: Sequence[ChangedFact], now: PublicExplanation, *, has_r
     """Return whether the changes to an incident's public explanation only add news, so the old text was true then.
 
     `has_recovered` means that more data was recovered and the harm is unchanged, which explains a rewritten current
-    status (現在の状況).
+    status (現在の状況). A change to the secondary damage passes only if no harm is stated now and none was said to have
+    occurred.
     """
 
     def is_harmless(change: ChangedFact) -> bool:

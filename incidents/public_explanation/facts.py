@@ -40,7 +40,10 @@ _ANY_UNIT = "件"  # replaces a nonstandard unit that a department entered
 
 @dataclass(frozen=True)
 class IncidentRows:
-    """An incident with its active departments, timeline events, preventive measures and counts of what was affected."""
+    """An incident with its active departments, timeline events, preventive measures and counts of what was affected.
+
+    `measures` leaves out actions taken in place of notifying the affected persons.
+    """
 
     incident: Incident
     shares: list[IncidentDepartment] = field(default_factory=list)
@@ -151,10 +154,10 @@ def entered_count_labels(counts: Sequence[Quantity]) -> list[str]:
 
 
 def _date_known_text(incident: Incident) -> str:
-    """Return the text of the date the municipality learned of the incident, or "" if the discovery date already says
-    it.
+    """Return the text of the date the municipality learned of the incident, or "" if the discovery date says enough.
 
-    A contractor may have discovered the incident days before the municipality knew.
+    It does if the two are equal, or if the incident originated in the municipality itself. A contractor may have
+    discovered the incident days before the municipality knew.
     """
     if not incident.noticed_on:
         return incident.first_known_on.told()

@@ -9,7 +9,10 @@ _UNDERSTOOD = "令和"  # the era name that the table omits
 
 
 def page_month(day: PartialDate) -> str:
-    """Format a date as a month for the public page, such as 「令和6年5月」, or as a year if no month is known."""
+    """Format a date as a month for the public page, such as 「令和6年5月」.
+
+    If no single month is known, return the year or whatever is known. A range of months shows both ends.
+    """
     if occurrence.is_unknown(day):
         return occurrence.display(day)
     if ends := occurrence.ends_of(day):

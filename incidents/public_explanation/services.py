@@ -197,8 +197,8 @@ def _store_answers(
 ) -> None:
     """Store on the incident the reason for each audience that will not be told of its changed explanation.
 
-    The other audiences' stored reasons are cleared, so each of them gets a task. The incident's lock is bumped, so that
-    anyone editing it sees the change.
+    The stored reason of an audience that will be told is cleared, so that it gets a task. The incident's lock is
+    bumped, so that anyone editing it sees the change.
     """
     waivers = dict(incident.waived_updates or {})
     reasons = []

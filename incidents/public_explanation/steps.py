@@ -30,8 +30,9 @@ def explanation_button(incident: Incident, standing: ExplanationStatus, kind: st
 def explanation_step(incident: Incident, standing: ExplanationStatus, *, must_review: bool) -> Step:
     """Return the step to write or review the incident's public explanation.
 
-    Writing it is optional, because the step of a document that needs it links here. `must_review` makes it required:
-    someone was informed without an explanation, and the facts have changed since.
+    Writing it is optional, because the step of a document that needs it links here. `must_review` makes writing it
+    required: someone was informed, and the facts have changed since. A review is required if changed facts may have
+    made the explanation untrue.
     """
     button = explanation_button(incident, standing)
     version = standing.version

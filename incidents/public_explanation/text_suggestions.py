@@ -97,8 +97,9 @@ def suggested_texts(source: IncidentRows, day: date) -> dict[str, str]:
 def opening_texts(source: IncidentRows, last: AccountVersion | None) -> tuple[dict[str, str], dict[str, str]]:
     """Return the initial texts, and the labels of the counts, for the form of an incident's public explanation.
 
-    They come from its previous version `last`, if given. Otherwise an incident imported from a spreadsheet starts with
-    the imported text, for the office to read before confirming it.
+    They come from its previous version `last`, if given, but the advice is blanked if the incident has since proved
+    harmless. Without `last`, an incident imported from a spreadsheet starts with the imported text, for the office to
+    read before confirming it.
     """
     incident = source.incident
     if last is not None:
@@ -173,7 +174,8 @@ def _state(incident: Incident) -> str:
 def _course(source: IncidentRows, day: date) -> str:
     """Return the suggested course of events: the incident's timeline (経緯) merged with who was notified when.
 
-    Timeline events keep their order. Within a day, a notification comes before the events that were entered after it.
+    Contacts with the press and undelivered letters are left out. Timeline events keep their order. Within a day, a
+    notification comes before the events that were entered after it.
     """
     incident = source.incident
     contacts = incident.tellings.as_of(day).exclude(audience=Audience.PRESS).exclude(reach=Reach.UNDELIVERED)
@@ -271,7 +273,9 @@ def _contact_department(incident: Incident, sender: str, day: date) -> Departmen
 
 
 def _involved_departments(incident: Incident) -> Iterator[Department]:
-    """Yield the reporting department, then the incident's other departments (所管), which are queried lazily."""
+    """Yield the reporting department, then the incident's departments (所管), which may repeat it and are queried
+    lazily.
+    """
     if incident.department:
         yield incident.department
     shares = incident.departments.filter(is_removed=False).select_related("department__parent__parent__parent")

@@ -59,8 +59,8 @@ class ExplanationFormView(IncidentFormView):
 class ConfirmExplanationView(ExplanationFormView):
     """The view that edits, previews and confirms an incident's public explanation.
 
-    `?for=` names a kind of document whose parts are required, in addition to the documents that are due or already
-    made.
+    `?for=` names a kind of document whose parts are required. So are the parts for documents that are due, and for
+    those already made if the current explanation has all their parts.
     """
 
     form_class = ExplanationForm

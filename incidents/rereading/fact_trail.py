@@ -89,9 +89,7 @@ class FactTrail:
         return max(known, default=0)
 
     def has_changed(self, spoken_of: Topics) -> bool:
-        """Return whether any of the incident's facts on these topics has changed, so that older text may
-        be outdated.
-        """
+        """Return whether any of the incident's facts on these topics has changed in a way that outdates older text."""
         return any(spoken_of.changes(self.since(position), self.now) for position in range(len(self.saves)))
 
     @cached_property

@@ -77,7 +77,8 @@ class _Line(NamedTuple):
 def outdated_sections(paper: Statement, *, with_ticked: bool = False) -> list[OutdatedSection]:
     """Return a warning for each section of a draft, saved or not, whose text is outdated.
 
-    `with_ticked` also includes those that the office has already confirmed on this draft.
+    A document other than a report to the Commission is checked only if `_has_own_words` is true for it. `with_ticked`
+    also includes the sections that the office has already confirmed on this draft.
     """
     if paper.status != PaperStatus.DRAFT or not (paper.law or _has_own_words(paper)):
         return []
@@ -176,7 +177,8 @@ def _mark(
 def _readings(incident_id: int, kind: str) -> dict[str, list[_Reading]]:
     """Return, by section key, each time that staff edited a section's text or confirmed that it is still correct.
 
-    It covers the incident's documents of `kind`. An empty `kind` means the reports to the Commission.
+    It covers the incident's documents of `kind`, except erased ones. An empty `kind` means the reports to the
+    Commission.
     """
     rows = StatementSection.history.filter(statement__incident=incident_id, statement__key__erased_at=None)
     rows = rows.filter(statement__kind=kind) if kind else rows.exclude(statement__law="")

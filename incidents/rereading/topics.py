@@ -125,6 +125,6 @@ _TYPED_LINES: Mapping[str, Topics] = {
 def typed_line_topics(key: str) -> Topics:
     """Return the incident facts whose change outdates a line that a user typed into the document section `key`.
 
-    For a section that `_TYPED_LINES` does not list, that is any fact.
+    A section that `_TYPED_LINES` does not list gets `_ANYTHING`, which has most of the facts but not all.
     """
     return _TYPED_LINES.get(key, _ANYTHING)

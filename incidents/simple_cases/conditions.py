@@ -1,6 +1,7 @@
 """Decides whether an incident is simple enough to accept and close on one page.
 
-It is if no reporting criterion (号) applies, it involves no My Number data (特定個人情報), and nothing is unknown.
+The main conditions are that no reporting criterion (号) applies, it involves no My Number data (特定個人情報), and
+nothing is unknown.
 """
 
 from incidents.cases.contractors import has_unlisted_subcontractor
@@ -16,7 +17,8 @@ from nerima_core.common.regime import Body
 def looks_plain(incident: Incident, duties: Duties) -> bool:
     """Return whether the incident seems simple: no reporting criterion applies, no My Number data, no unknown facts.
 
-    This makes no query, and serves tasks and links. The page itself checks `is_plain`.
+    It must also be reported or open, with no decision on publication, no actual or feared secondary damage, and no data
+    of the assembly. This makes no query, and serves tasks and links. The page itself checks `is_plain`.
     """
     if incident.status not in (IncidentStatus.REPORTED, IncidentStatus.OPEN) or incident.publication:
         return False

@@ -51,10 +51,10 @@ def settle_incident(
 ) -> Incident:
     """Judge, accept and close a simple incident in one step, answering every reporting criterion "no" (非該当).
 
-    This also decides its publication and confirms its public explanation. `publication` is the method that the user was
-    shown. Persons who were already contacted are not notified again. The last four arguments are passed to
-    `close_incident`.
-    Raises NotPlain, DomainError, StaleEdit, and ValidationError for the public explanation.
+    This also confirms its public explanation and, if there is a publication policy, decides its publication.
+    `publication` is the method that the user was shown. Persons who were already contacted are not notified again. The
+    last four arguments are passed to `close_incident`. Raises NotPlain, DomainError, StaleEdit, and ValidationError for
+    the public explanation.
     """
     incident = lock_and_authorize(incident, actor, "settle_incident")
     if not is_plain(incident, duties_of(incident, on)):

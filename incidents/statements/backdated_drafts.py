@@ -42,9 +42,10 @@ def draft_already_sent_report(
 
 @transaction.atomic
 def mark_already_sent(statement: Statement, *, sent_on: date, means: str, on: date, actor: Actor) -> Statement:
-    """Mark a draft as already sent on `sent_on`, which dates it and ties it to that day's facts until it is issued.
+    """Mark a draft as already sent on `sent_on`, which becomes its date.
 
-    Any approval is voided. Text that a user wrote is kept.
+    A report to the Commission is also tied to that day's facts until it is issued. Any approval is voided. Text that a
+    user wrote is kept.
     """
     kind = kinds.get(statement.PAPER_KIND)
     row: Statement = kind.lock(statement.pk)

@@ -61,7 +61,8 @@ def head_facts(statement: Statement) -> list[Fact]:
 def changes_of(statement: Statement, dispatch: Dispatch, day: date) -> list[ChangedFact]:
     """Return how a draft differs from the facts as of `day`, or `[]` if it is not a draft or was erased.
 
-    Each section is compared with the generated text that it stores.
+    Each section is compared with the generated text that it stores. A draft that is marked as already sent also gives
+    `[]`, unless it is a report to the Commission.
     """
     if statement.status != PaperStatus.DRAFT or (statement.key and statement.key.erased_at):
         return []

@@ -33,8 +33,9 @@ class ChoicesForm(TwoColumnForm):
                 self.choice_names = [*self.choice_names, f"investigated_{key}"]
 
     def choose_text(self, section: StatementSection) -> bool:
-        """Add a choice field if the section is the report type (報告種別) or publication (公表), and return whether it
-        did.
+        """Add a choice field for the report type (報告種別) or publication (公表) section, and return whether it did.
+
+        No field is added if the section's text has several lines, or if the incident was cancelled.
         """
         texts = {"report_type": REPORT_TYPES.get(self.statement.kind), "publication": PUBLICATIONS}.get(section.key)
         if not texts or "\n" in section.text:

@@ -14,8 +14,9 @@ from nerima_core.dispatches.models import Way
 
 
 def reported_lines(facts: Facts) -> list[str]:
-    """Return a report's lines for the contacts with the affected persons, followed by the totals by notification
-    status.
+    """Return a report's lines for the contacts with the affected persons, or `[]` if there were none.
+
+    The totals by notification status follow, if the number of affected persons is known and not exceeded.
     """
     rows = printed_rows.by_column(printed_rows.in_order(_contacts(facts)))
     if not rows:

@@ -71,7 +71,8 @@ def last_mail_address() -> str:
 def former_staff_in(contact: str) -> list[str]:
     """Return the names of the privacy office's former staff who appear in a report's contact details.
 
-    A full name matches, and so does a family name that no current staff member shares.
+    A full name matches, and so does a family name that no current staff member shares. Return `[]` while the officer's
+    name (担当者) is still a placeholder.
     """
     if not contact or f"担当者　{TO_FILL}" in contact:
         return []

@@ -26,8 +26,10 @@ def occurred_words(incident: Incident) -> str:
 
 
 def known_days(incident: Incident) -> list[str]:
-    """Return a labelled line for each date on which the incident became known that differs from the discovery date
-    (発覚日).
+    """Return labelled lines for when the incident became known, except on its discovery date (発覚日).
+
+    One is for the responsible department. The privacy office gets one only if there is no discovery date and the
+    incident was first known on another date than the department's.
     """
     days = {"所管課が知った日": incident.department_knew_on.told()}
     if not incident.noticed_on and incident.first_known_on != incident.department_knew_on:

@@ -81,7 +81,7 @@ def _about_harmless_report(report: Statement, sections: Sequence[StatementSectio
 
 
 def _about_outdated_texts(paper: Statement) -> Iterator[str]:
-    """Yield a warning for each section of the draft whose text is older than its facts.
+    """Yield a warning for each section of the draft whose text is outdated, unless it is marked as already sent.
 
     Confirmed texts are included, because the approver should know that they were kept on purpose.
     """

@@ -73,7 +73,7 @@ def _department(key: int) -> Department:
 
 
 def other_organ(statement: Statement) -> str:
-    """Return the name of the organ (実施機関) that holds the incident's data, or "" if that is the mayor."""
+    """Return the name of the first organ (実施機関) that holds the incident's data, or "" if that is the mayor."""
     head = organ_name()  # must come first: `holders_of` names organs using the last loaded municipality
     holder = holders_of([statement.incident_id])[statement.incident_id][0]
     return "" if holder.organ == head else holder.organ
@@ -237,7 +237,9 @@ def _contractor(incident: Incident) -> str:
 def _with_prime_contractor(incident: Incident, name: str) -> str:
     """Return the subcontractor's `name` together with a line for the prime contractor, if the contract names one.
 
-    The incident's partner may be either company, so only the contract shows which one subcontracted the work.
+    The incident's partner may be either company, so only the contract shows which one subcontracted the work. If the
+    partner is missing or is the prime contractor, `name` is replaced by a placeholder, or left out if the incident has
+    an `actor_note`.
     """
     contract = contract_of(incident)
     if contract is None or contract.partner_is_open or not contract.partner_name:

@@ -22,7 +22,7 @@ def harm_line(incident: Incident) -> str:
 
 
 def receiver_line(incident: Incident) -> str:
-    """Return the report line on who received the leaked data, or "" if nobody did.
+    """Return the report line on who received the leaked data, or "" if nobody did or none was entered.
 
     A recipient that was entered while a leak was feared is not printed once the leak is ruled out.
     """

@@ -87,7 +87,10 @@ def _is_gap(text: str) -> bool:
 
 
 def entered_facts(statement: Statement, texts: Mapping[str, str], secondary_damage: str = "") -> dict[str, str]:
-    """Return the entries of `texts`, by section key, that state a fact which the incident still lacks."""
+    """Return the entries of `texts`, by section key, that state a fact which the incident still lacks.
+
+    A choice in `secondary_damage` counts as such a fact, even if that section's text is empty.
+    """
     told = {key: text for key, text in texts.items() if completeness.states_a_fact(text)}
     if secondary_damage:
         told["secondary_damage"] = texts.get("secondary_damage", "")
@@ -211,7 +214,8 @@ def store_facts(
 ) -> Statement:
     """Copy the facts that an incident lacks from a draft report's `texts` to it, and regenerate those sections.
 
-    Call this in the transaction that saved `texts` into the draft.
+    Sections marked as still unknown are skipped. `values` and `counts` are stored too. Call this in the transaction
+    that saved `texts` into the draft.
     """
     incident = row.incident = Incident.objects.select_for_update().get(pk=row.incident_id)
     left_open = set(row.sections.exclude(follow_up_on=None).values_list("key", flat=True))
@@ -263,7 +267,8 @@ def measure_lines(text: str) -> list[str]:
 def unlisted_measures(sections: Iterable[StatementSection]) -> list[str]:
     """Return the lines entered in the sections on preventive measures that match none of the incident's measures.
 
-    Only a person can tell whether such a line is a new measure or a rewording.
+    Sections marked as still unknown and placeholder lines are skipped. Only a person can tell whether such a line is a
+    new measure or a rewording.
     """
     found = []
     for row in sections:

@@ -41,9 +41,9 @@ class OpenItemsForm(TwoColumnForm):
             self.order_fields(order)
 
     def follow_ups(self) -> dict[str, date | None]:
-        """Return a dict from each section of an incident's final report to the date promised for its missing facts.
+        """Return the date promised for the missing facts of each final report section with a "still unknown" checkbox.
 
-        The value is None for a section that is not marked as still unknown.
+        The dict is keyed by section. The value is None for a section that is not marked as still unknown.
         """
         ticks = [name for name in self.fields if name.startswith("open_")]
         given = self.cleaned_data

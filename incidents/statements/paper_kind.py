@@ -106,7 +106,7 @@ class StatementPaperKind(PaperKind):
         services.set_day(row, day)
 
     def dated_page(self, row: Statement, options: Options) -> str:
-        """Render the document with its current date, also in the section where a press release repeats that date."""
+        """Render the document with its current date, also in a press release's date section unless that was edited."""
         sections = [copy(section) for section in row.sections.all()]
         for section in sections:
             if section.key == ANNOUNCED and section.text == section.drafted:
@@ -190,9 +190,10 @@ class StatementPaperKind(PaperKind):
         return dict.fromkeys(cancelled.values_list("pk", flat=True), CANCELLED)
 
     def orphans(self, written: Sequence[Any] | None) -> list[int]:
-        """Return the IDs of the drafts that are obsolete because their incident was cancelled.
+        """Return the IDs of the drafts, except erased ones, that are obsolete because their incident was cancelled.
 
         A draft report that follows one already sent to the Commission is kept, because it becomes the withdrawal.
+        Unless `written` is None, only the incidents in it are checked.
         """
         drafts = Statement.objects.filter(status=PaperStatus.DRAFT, incident__status=IncidentStatus.CANCELLED)
         if written is not None:
@@ -207,7 +208,7 @@ class StatementPaperKind(PaperKind):
 def _note_first_report(incident: Any, before: date | None, actor: Actor) -> None:
     """Set the incident's external report date (区の外へ報告した日) to the day its first report was sent.
 
-    An earlier date that a user entered is kept.
+    The date is cleared if no report counts as sent any more. An earlier date that a user entered is kept.
     """
     sent = incident.statements.sent().with_dispatch().filter(kind__in=LEAK_REPORTS)
     first, noted = sent.aggregate(day=Min("sending_day"))["day"], incident.reported_on.start

@@ -39,7 +39,8 @@ def report_contacts() -> QuerySet[Telling]:
 def interim_report_lines(incident: Incident) -> set[int]:
     """Return the pks of the incident's contact log entries that were made by sending an interim report (続報).
 
-    These entries are stored like those of the first, prompt report (速報).
+    These entries are stored like those of the first, prompt report (速報). The set also has 0 if an interim report has
+    no entry.
     """
     options = Dispatch.objects.filter(kind=Statement.PAPER_KIND, row=OuterRef("pk")).values("options")[:1]
     reports = incident.statements.filter(kind=StatementKind.PROMPT).annotate(options=Subquery(options))
@@ -92,7 +93,8 @@ def was_sent_before_entry(report: Statement) -> bool:
 def already_sent_options(report: Statement, particulars: IssueDetails) -> dict[str, object]:
     """Return the Dispatch options for an incident report that was sent before it was entered in this system.
 
-    They are its sending date, and the matching entry in the incident's log of contacts, if any.
+    They are its sending date, and the matching entry in the incident's log of contacts, if any. Return `{}` if there is
+    no sending date or the document is not a report to the Commission.
     """
     day = particulars.sent_on
     if report.kind not in LEAK_REPORTS or day is None:

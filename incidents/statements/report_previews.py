@@ -22,7 +22,7 @@ from incidents.timeline.printed_rows import Entry, in_order
 def preview_with_input(statement: Statement, typed: Mapping[str, Any]) -> tuple[Statement, list[StatementSection]]:
     """Return unsaved copies of the report and its sections with the form input `typed` applied.
 
-    The result matches what `complete_statement` would save.
+    The result is close to what `complete_statement` would save, but the document keeps its stored date.
     """
     texts = typed.get("texts", {})
     damage = typed.get("secondary_damage", "")

@@ -15,7 +15,11 @@ _DEPARTMENT_SECTION_KEYS = (
 
 
 def carry_over_edits(report: Statement, sections: list[StatementSection]) -> list[StatementSection]:
-    """Apply the office's edits of the previous report to a new report's sections, so that a removed name stays out."""
+    """Apply the office's edits of the previous report to a new report's sections, so that a removed name stays out.
+
+    Only the sections that print the department's own words (`_DEPARTMENT_SECTION_KEYS`) are affected, and only if their
+    generated text in that report stated a fact.
+    """
     earlier = {row.key: row for row in last_reported(report) if row.key in _DEPARTMENT_SECTION_KEYS}
     for section in sections:
         last = earlier.get(section.key)
@@ -27,8 +31,8 @@ def carry_over_edits(report: Statement, sections: list[StatementSection]) -> lis
 def refreshed_text(section: StatementSection, now: str) -> str:
     """Return the section's text, updated with the newly generated text `now`.
 
-    A placeholder such as 「なし」 (none), 「不明」 (unknown) or a preset choice is replaced entirely. Other edits are
-    merged.
+    A placeholder such as 「なし」 (none) or 「不明」 (unknown), a preset choice, and the text of a section marked as
+    still unknown are replaced entirely. Other edits are merged.
     """
     is_chosen = any(section.text in texts for texts in (PUBLICATIONS, *REPORT_TYPES.values()))
     is_stopgap = is_chosen or section.follow_up_on or not (states_a_fact(section.text) or has_blank(section.text))

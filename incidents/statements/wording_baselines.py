@@ -25,8 +25,9 @@ def adopt_wording() -> None:
     """Update the incident document drafts of an earlier release, so that new default wording does not outdate them.
 
     Where the facts are unchanged, the text generated now becomes the one that each section is compared with. A draft
-    that may have been approved or sent keeps its text. Any other report takes the current wording. Any other external
-    document has to be drafted again from a public explanation.
+    that may have been approved or sent keeps its text. Any other report takes the current wording, except in sections
+    that are empty or whose edits conflict with it. Any other external document has to be drafted again from a public
+    explanation.
     """
     drafts = Statement.objects.filter(status=PaperStatus.DRAFT, wording_edition__lt=WORDING_EDITION)
     for draft in drafts.filter(key__erased_at=None):

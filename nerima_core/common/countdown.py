@@ -38,7 +38,10 @@ class Countdown:
 
     @property
     def note(self) -> str:
-        """A note such as 「（12月28日まで）」 if office closures leave fewer days than the deadline suggests, or ""."""
+        """A note such as 「（12月28日まで）」 if office closures leave fewer days than the deadline suggests, or "".
+
+        It is also "" on the last working day itself.
+        """
         if self.closed_to:
             return "（閉庁日）"
         if not (self.until and self.days):

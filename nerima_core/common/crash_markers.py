@@ -12,7 +12,10 @@ BACKUP = "last-backup-started"  # in VAR_DIR
 
 
 def begin(marker: Path) -> None:
-    """Create the marker file and lock it until this process exits. The code that records the outcome must remove it."""
+    """Create the marker file and lock it until this process exits, ignoring any OSError.
+
+    The code that records the outcome must remove it.
+    """
     with suppress(OSError):
         marker.unlink(missing_ok=True)  # the old marker may be owned by root
         descriptor = os.open(marker, os.O_CREAT | os.O_WRONLY)

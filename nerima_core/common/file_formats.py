@@ -46,7 +46,7 @@ _STREAMS = {
 
 
 def format_name(content: bytes) -> str:
-    """Return the Japanese name of the content's format, or "" if it is plain text, damaged or unknown."""
+    """Return the Japanese name of the content's format, or "" for plain text, an unknown format or a damaged ZIP."""
     for pattern, name in _BEGINNINGS.items():
         if re.match(pattern, content[:_HEAD], re.DOTALL):
             return name

@@ -186,7 +186,10 @@ class WardFormMixin:
         self._reject_markup()
 
     def _reject_markup(self) -> None:
-        """Add an error to each field that contains an HTML tag, as when the source of a page or an email was pasted."""
+        """Add an error to each field, except a password, that contains an HTML tag.
+
+        This happens when the source of a page or an email was pasted.
+        """
         given = getattr(self, "cleaned_data", {})
         for name, field in self.fields.items():
             if not isinstance(field.widget, forms.PasswordInput) and (tag := first_tag(given.get(name))):

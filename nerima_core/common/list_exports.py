@@ -138,8 +138,9 @@ def menu(request: HttpRequest) -> list[dict[str, Any]]:
 def export_response(request: HttpRequest, export: Export, rows: QuerySet) -> HttpResponse:
     """Return the export in the requested format: the columns shown, or all fields of `rows` for `?items=all`.
 
-    If CP932 would lose characters, return a warning page (200) first. If a text is too long for Excel, return an error
-    page (422).
+    `?items=all` works only for a list registered with `offer_all_items`. `?format=json` overrides the format. If CP932
+    would lose characters, return a warning page (200) first. If a text is too long for Excel, return an error page
+    (422).
     """
     wanted, whole = requested_format(request), _whole(request)
     if whole is not None and request.GET.get("items") == ALL_ITEMS:

@@ -24,7 +24,8 @@ class UnreadablePersons(PersonsTextError):
 class Persons:
     """A count of persons: the text as entered and its inclusive bounds.
 
-    A bound is None if there is none. Both are None for "unknown" (不明).
+    `lowest` is 0 if there is no lower bound, and `highest` is None if there is no upper one. Both are None for
+    "unknown" (不明).
     """
 
     text: str

@@ -25,7 +25,8 @@ def project_labels() -> set[str]:
 def unknown_migrations(applied: Iterable[tuple[str, str]]) -> list[tuple[str, str]]:
     """Return the `applied` migrations, as `(app, name)`, that this release does not have, even if their app is unknown.
 
-    Third-party apps are ignored, because a package may drop its own migrations.
+    Third-party apps are ignored, because a package may drop its own migrations. So are `REMOVED_APPS` and migrations
+    that were squashed.
     """
     ignored = ({config.label for config in apps.get_app_configs()} - project_labels()) | REMOVED_APPS
     strange = {key for key in {*applied} - _on_disk() if key[0] not in ignored}
@@ -42,7 +43,8 @@ def is_migrated() -> bool:
 def startup_errors(*, will_migrate: bool = False, will_upgrade: bool = False) -> list[str]:
     """Return messages on why the web server and the worker must not start with this database, or `[]`.
 
-    The reasons are a non-UTF8 encoding, an unfinished move or upgrade, and unknown or unapplied migrations.
+    The reasons are a non-UTF8 encoding, an unfinished move, unknown migrations, an unfinished upgrade (unless
+    `will_upgrade`) and unapplied migrations (unless `will_migrate`). Only the first that applies is reported.
     """
     manage = settings.MANAGE_COMMAND
     if errors := database_encoding.check(["default"]):

@@ -18,7 +18,10 @@ class Stopped(SystemExit):
 
 @contextmanager
 def stoppable() -> Iterator[None]:
-    """Raise Stopped inside the block GRACE seconds after the worker receives SIGTERM or SIGINT."""
+    """Raise Stopped inside the block GRACE seconds after the worker receives SIGTERM or SIGINT.
+
+    Do nothing outside the main thread, or if the process has no SIGTERM handler.
+    """
     is_main = threading.current_thread() is threading.main_thread()
     heard = signal.getsignal(signal.SIGTERM)  # the worker's handler, which stops it from taking new tasks
     if not (is_main and callable(heard)):

@@ -47,9 +47,11 @@ def labels_of(form: forms.BaseForm) -> str:
 
 
 def typed_in(sent: Sent) -> list[tuple[str, str, str]]:
-    """Return `(name, label, text)` for each text in the submitted data, with one line per row for a table.
+    """Return `(name, label, text)` for the non-blank texts in the submitted data, to show them to the user again.
 
-    Labels are "" if the form did not post them. The list is empty if the data contains a secret field.
+    If the form posted its labels, only the labelled fields are included, with one line per row for a table. Otherwise
+    the labels are "", and fields whose names mark them as hidden are skipped. The list is empty if the data contains a
+    secret field.
     """
     if any(map(is_secret, sent)):
         return []

@@ -44,7 +44,8 @@ def folder(*, is_large: bool = False) -> Iterator[Path]:
 def use_process_folder() -> None:
     """Point `tempfile` at a folder owned by this process, so that `sweep` also cleans up uploads and libraries' files.
 
-    Call this at every start, and in a forked process that may be killed independently of its parent.
+    Call this at every start, and in a forked process that may be killed independently of its parent. Nothing changes if
+    the folder cannot be created.
     """
     if os.getpid() not in _adopted:
         stack = _adopted[os.getpid()] = ExitStack()

@@ -143,7 +143,10 @@ def search_key(text: str) -> str:
 
 
 def spellings(word: str) -> set[str]:
-    """Return the word as entered, in half-width and in full-width characters, to search a column with no search key."""
+    """Return the word as entered, and with its ASCII characters in half and in full width.
+
+    This serves to search a column that has no search key.
+    """
     narrow = unicodedata.normalize("NFKC", word)
     return {word, narrow, narrow.translate(_WIDE)}
 

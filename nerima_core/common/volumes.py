@@ -25,7 +25,8 @@ _UNIT = re.compile("|".join(UNITS))
 class Volume:
     """A count with its unit (件数・人数): the text as entered and its inclusive bounds.
 
-    A bound is None if there is none. "Unknown" (不明) has neither bounds nor a unit.
+    `lowest` is 0 if there is no lower bound, and `highest` is None if there is no upper one. For "unknown" (不明), both
+    are None and the unit is "".
     """
 
     text: str

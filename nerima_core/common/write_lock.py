@@ -39,7 +39,10 @@ def in_turns[Row](rows: Iterable[Row]) -> Iterator[Row]:
 
 
 def let_others_write() -> None:
-    """Pause until nobody else has written for a moment. Do nothing on PostgreSQL, or inside a transaction."""
+    """Pause until nobody else has written for a moment, but at most `MOST_PAUSES` times.
+
+    Do nothing on PostgreSQL, or inside a transaction.
+    """
     if connection.vendor != "sqlite" or connection.in_atomic_block:
         return
     for _ in range(MOST_PAUSES):

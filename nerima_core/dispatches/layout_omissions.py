@@ -27,7 +27,7 @@ _MOST_QUOTED = 5
 
 
 def sheet_use(layout: Layout, day: date, read_values: Callable[[], Values]) -> LayoutUse:
-    """Build a `LayoutUse`, a document's layout with the values to print in it, for a register form.
+    """Build a `LayoutUse`, a document's layout with the values to print in it, for a printed form of `sheets`.
 
     `read_values` is called at most once, when the values are first needed.
     """

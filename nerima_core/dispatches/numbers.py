@@ -15,10 +15,10 @@ NUMBER = "document_number"
 
 
 def last_number_note(desk: str, organ: str) -> str:
-    """Return a sentence that names the last document number entered for this organ (実施機関), or "" if there is none.
+    """Return a sentence that names the entered document number of this organ's (実施機関) latest document, or "".
 
-    Only the document kinds of the approval group `desk` count. A draft that was submitted for approval has used its
-    number.
+    The latest is found by document date, among the kinds of the approval group `desk`. A draft that was submitted for
+    approval has used its number.
     """
     is_typed = Q()
     for kind in kinds.every():

@@ -66,7 +66,7 @@ class CurrentRoles:
             draft.kind = f"異動（{words}を終了）"
 
     def end(self) -> list[Assignment]:
-        """End the role assignments that the answers chose to end, and return them unsaved.
+        """End the role assignments that the answers chose to end, with a head's stand-ins, and return them unsaved.
 
         An assignment that would not have begun before its end date is cancelled instead.
         """
@@ -80,7 +80,8 @@ class CurrentRoles:
     def _overlapping_roles(self, draft: Draft, user: User) -> list[Assignment]:
         """Return the user's assignments in another department or role that would overlap with the imported one.
 
-        End dates that the same file sets are taken into account.
+        Only the days from today on count, and end dates that the same file sets are taken into account. An imported
+        stand-in role overlaps with nothing.
         """
         department, role = draft.target("department"), draft.target("role")
         since, until = max(draft.target("valid_from") or self.today, self.today), draft.target("valid_to") or date.max

@@ -14,10 +14,10 @@ _CODES = {"username", "number", "contract_number", "consultation_number", "chang
 
 
 def questions(drafts: Sequence[Draft], column: Column, stored_codes: Iterable[str]) -> Asked:
-    """Yield (draft, question) for each value in `column` that a spreadsheet program may have altered.
+    """Yield (draft, question) for the values in a name or text `column` that a spreadsheet may have altered.
 
     That is a suspicious new code, or any text that looks like a converted form of the stored value that it would
-    replace.
+    replace. Values that would not be stored, or that the user has corrected, are skipped.
     """
     if column.kind not in (ValueKind.NAME, ValueKind.TEXT):
         return

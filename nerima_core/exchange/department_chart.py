@@ -121,9 +121,10 @@ class Chart:
         self.above: dict[str, str] = {}
 
     def rows(self, records: Sequence[Record]) -> Iterator[Record]:
-        """Yield one import row for each unit that the chart's `records` name.
+        """Yield one import row for each unit that the chart's `records` name, except a registered parent unit.
 
-        The other cells of a chart row go to its lowest unit.
+        The other cells of a chart row go to its lowest unit. A chart row with no unit, or with a doubtful name, gives a
+        row without a name.
         """
         strays = _page_titles(records)
         for record in chain.from_iterable(map(_each_section, records)):
@@ -153,8 +154,8 @@ class Chart:
     def _doubtful_name_row(self, record: Record, strays: set[str]) -> Record | None:
         """Return an import row that only asks if a new name in the organization chart is really a unit, or None.
 
-        None means that no name in `record` is doubtful. A doubtful one may be a title or a note, so no units are placed
-        under it.
+        None means that no name in `record` is doubtful, or that the user has confirmed it. A doubtful one may be a
+        title or a note, so no units are placed under it.
         """
         written = {level: name for level in LEVELS if level not in record.given and (name := self._name(record, level))}
         for level, name in written.items():
@@ -204,7 +205,8 @@ class Chart:
         """Return a chart row's (level, name) path under the organ that the user chose for one of its units, if any.
 
         An organ (実施機関) is the mayor or an independent body, such as the board of education. Units above the one
-        that the user placed are dropped from the path, because they belong to the mayor.
+        that the user placed are dropped from the path, because they belong to the mayor. The path is unchanged if it
+        already names an organ, or if the user chose the mayor.
         """
         if not units or units[0][0] == ORGAN:
             if ORGAN in record.corrected and len(units) > 1:
@@ -220,7 +222,8 @@ class Chart:
     def _question(self, units: Sequence[tuple[str, str]]) -> Question | None:
         """Return a question about which organ (実施機関) the last of `units` belongs to, or None.
 
-        The question is asked if the chart names no organ and the unit's name suggests one other than the mayor's.
+        The question is asked only if the chart names no organ, the unit's name suggests one other than the mayor's, and
+        neither an answer nor a higher unit's name settles it.
         """
         *above, (_, name) = units
         word = next((word for word in _OTHER_ORGANS if word in name), "")

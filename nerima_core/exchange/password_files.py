@@ -27,7 +27,10 @@ _RECENT = timedelta(days=7)
 
 
 def place_of_passwords(register: str, stored: StoredFile) -> str:
-    """Return a description of where a stored file contains a password; "" if it has none or its content is gone."""
+    """Return a description of where a stored file contains a password; "" if it has none or its content is gone.
+
+    A file whose text cannot be decoded gives `passwords.UNDECODABLE`.
+    """
     try:
         content = content_of(stored)
     except Discarded, ContentChanged:
@@ -55,7 +58,7 @@ def examine_unchecked_files(now: datetime) -> None:
 
 @transaction.atomic
 def discard_files(run: ImportRun, places: Mapping[StoredFile, str]) -> ImportRun:
-    """Discard each of the import's files that has a non-empty entry in `places`, and the cell data read from them.
+    """Discard the import's files that have a non-empty entry in `places`, and the cell data of the whole import.
 
     `places` says where each file contains a password. An unfinished import is cancelled.
     """

@@ -36,7 +36,10 @@ _NUMBER = re.compile(counts.NUMBER)
 
 
 def implausible_value_questions(drafts: Sequence[Draft], column: Column) -> Asked:
-    """Yield (draft, question) for each value in `column` that is implausible, by itself or compared with the others."""
+    """Yield (draft, question) for the values in `column` that are implausible, alone or compared with the others.
+
+    Values that would not be stored, or that the user has corrected or supplied, are skipped.
+    """
     label, kind = column.label, column.kind
     cells = [(draft, text) for draft in drafts if draft.record and (text := draft.record.cells.get(label))]
     sizes = [_magnitude(draft, column, text) for draft, text in cells] if kind in _GAPS else [None] * len(cells)

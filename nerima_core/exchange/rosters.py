@@ -43,7 +43,10 @@ def role_of(text: str, department: Department | None) -> tuple[str, bool]:
 
 
 def without_title(text: str, book: DepartmentBook, day: date) -> tuple[str, str]:
-    """Split a cell such as 「収納課長」 into its department and job title; return (text, "") if it has no title."""
+    """Split a cell such as 「収納課長」 into its department and job title; only 課長 and 係長 are recognized.
+
+    Return (text, "") for any other text, and for one that is itself a department's name on `day`.
+    """
     if text.endswith(("課長", "係長")) and not book.bearers(text, day):
         return text[:-1], text[-2:]
     return text, ""

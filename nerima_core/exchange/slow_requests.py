@@ -52,7 +52,7 @@ class JobRequest(WSGIRequest):
 def continue_as_job(request: HttpRequest) -> None:
     """Hand a browser's GET to a background job at once, by raising OutOfTime. For views that know they will be slow.
 
-    Nothing happens for other requests, or on a read-only database.
+    Nothing happens for other requests, for htmx requests, or on a read-only database.
     """
     is_page = "text/html" in request.headers.get("Accept", "") and "HX-Request" not in request.headers
     if is_page and request.method == "GET" and not connection.is_read_only:  # type: ignore[attr-defined]
@@ -68,7 +68,8 @@ def register_job() -> None:
 def time_limit(request: HttpRequest) -> Iterator[None]:
     """Raise OutOfTime from the enclosed work once a browser's request for a staff page exceeds REQUEST_WORK_SECONDS.
 
-    The limit is on CPU time since the work's first progress report, so neither a busy machine nor font loading counts.
+    The limit is checked only when the work reports progress. It is on CPU time since the first such report, so neither
+    a busy machine nor font loading counts.
     """
     if "text/html" not in request.headers.get("Accept", ""):
         yield
@@ -101,7 +102,10 @@ class SlowRequestMiddleware(Middleware):
             return htmx_redirect(request, "view_job", pk=_job_for(request).pk)
 
     def process_view(self, request: Any, view: Any, args: Any, kwargs: Any) -> HttpResponse | None:
-        """Return the user's own stored job response if the URL has `?result=`; None lets the view run."""
+        """Return the user's own stored job response if a staff page's GET has `?result=` with a job key.
+
+        A 410 page is returned if there is no such response any more. None lets the view run.
+        """
         if request.method != "GET" or RESULT not in request.GET or not _is_for_staff(request):
             return None
         try:

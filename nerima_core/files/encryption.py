@@ -1,7 +1,7 @@
-"""Encrypts a file's content with its case's key (ファイルの暗号化), padded so that its size reveals nothing either.
+"""Encrypts a file's content with its case's key (ファイルの暗号化), padded so that its exact size is hidden too.
 
-A PDF embeds the glyphs of just the characters that it shows. The audit trail stores the file's size permanently, and
-an exact size would be enough to test a guessed name against.
+A PDF embeds the glyphs of just the characters that it shows. The audit trail stores the file's size permanently, and an
+exact size would be enough to test a guessed name against.
 """
 
 from cryptography.fernet import InvalidToken

@@ -108,8 +108,8 @@ def kept_key(code: str, row: Any) -> int | None:
 def keep_again(code: str, row: Any, key: int | None, *, actor: Actor) -> None:
     """Make an earlier archived PDF of the document `row` current again, after its content was reverted.
 
-    `code` names the printed form. `key` is what `kept_key` returned before the reverted change. If that PDF does not
-    exist, a new one is archived.
+    `code` names the printed form. `key` is what `kept_key` returned before the reverted change; nothing happens if it
+    still returns that. Otherwise, if that PDF does not exist, a new one is archived, unencrypted.
     """
     if kept_key(code, row) == key:
         return
@@ -162,7 +162,8 @@ def discard_under(key: CaseKey, *, action: str, actor: Actor, at: datetime) -> l
 def render_outstanding(**lookup: object) -> None:
     """Render and archive the issued documents' PDFs that have no file yet. `lookup` filters the KeptPaper rows.
 
-    If one fails, the others are still rendered, and the first error is then raised.
+    Those that are withdrawn or superseded, or whose case key is erased, are skipped. If one fails, the others are still
+    rendered, and the first error is then raised.
     """
     error_isolation.each(
         KeptPaper.objects.filter(file=None, key__erased_at=None, **lookup).order_by("pk"), _render_if_outstanding

@@ -77,7 +77,7 @@ class Anchor:
 def is_in_chain(count: int, head: str) -> bool:
     """Return whether the digest of link number `count` in the audit chain begins with `head`.
 
-    `head` is the digits printed on a sheet, with or without spaces.
+    `head` is the digits printed on a sheet, with or without spaces. Fewer than `PRINTED_LENGTH` digits give False.
     """
     digits = "".join(head.split()).lower()
     return len(digits) >= PRINTED_LENGTH and Link.objects.filter(sequence=count, digest__startswith=digits).exists()

@@ -50,8 +50,8 @@ def approval_lines(
     """Return (label, text) lines that say who last submitted the row and who approved it; `[]` for a draft.
 
     `hands_on`, `approves` and `returns` are the action codes for submitting, approving and sending back. A return voids
-    earlier approvals. The last return is appended with its reason, so that the reviewer can check the changes against
-    it. Takes one query.
+    earlier submissions and approvals, and without a submission both lines are left out. The last return is appended
+    with its reason, so that the reviewer can check the changes against it. Takes one query.
     """
     if (status := row.serializable_value("status")) == "draft":
         return []

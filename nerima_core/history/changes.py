@@ -134,7 +134,7 @@ def trails_of(rows: Iterable[Any]) -> dict[tuple[type, Any], list[Any]]:
 def _grouped(found: list[tuple[datetime, int, HistoryEntry]]) -> list[HistoryEntry]:
     """Merge the history entries into one per HTTP request and action, newest first.
 
-    Entries written outside an HTTP request stay separate.
+    Reads and side effects join the request's main action. Entries written outside an HTTP request stay separate.
     """
     main: dict[tuple[str, int], HistoryEntry] = {}
     for *_, entry in found:

@@ -7,7 +7,7 @@ from django.db import IntegrityError, models
 
 
 class DomainError(Exception):
-    """Base of every error that a user caused and can correct. Its message is in Japanese and fit to be shown."""
+    """Base of the errors that are shown to the user, who can usually correct them. The message is in Japanese."""
 
     is_passing = False  # whether the error is temporary, so that a retry may succeed without any fix
     default_message = ""  # used if the error is raised without arguments

@@ -65,7 +65,8 @@ def history_key_problem() -> str:
     """Return a message if HISTORY_KEY is missing or does not match the database, else "".
 
     It matches an empty audit trail, one that it has signed, and one whose keys are all in HISTORY_PUBLIC_KEYS (a
-    rotation).
+    rotation). Having signed is not enough for a key whose links were adopted (追認) as wrongly signed. Nor is it if
+    generated key files are in use and an unknown key signed the first link.
     """
     links, own = Link.objects.order_by("sequence").values_list("key", flat=True), signing.key_name()
     first = links.first()

@@ -34,9 +34,10 @@ class Position(NamedTuple):
 
 @lru_cache(maxsize=500)  # the SQL has no parameter values, so it is the same for all users
 def columns_read_by(sql: str) -> frozenset[tuple[str, str]]:
-    """Return the (table, column) pairs that the SQL reads, plus (table, "") for each table.
+    """Return the (table, column) pairs that the SQL reads, plus the markers (table, "") and (table, "*").
 
-    Raw SQL must quote its tables and qualify its columns.
+    Every table gets "". It also gets "*", which means that inserts matter, unless it is only joined as the target of a
+    foreign key. Raw SQL must quote its tables and qualify its columns.
     """
     found: set[tuple[str, str]] = set()
     # Subqueries reuse aliases, so each open bracket has a scope: its tables by alias, and its unresolved columns.
@@ -62,7 +63,7 @@ def columns_read_by(sql: str) -> frozenset[tuple[str, str]]:
 def columns_by_history_table(read: set[tuple[str, str]]) -> dict[str, set[str] | None]:
     """Convert (table, column) reads into a dict from history table name to the columns that were read.
 
-    A value of None means that every write to the table matters.
+    The columns include "*" if inserts matter. A value of None means that every write to the table matters.
     """
     columns: dict[str, set[str]] = defaultdict(set)
     for table, column in read:

@@ -67,12 +67,13 @@ class RecordHistory:
 
     @cached_property
     def chapters(self) -> list[VersionSummary]:
-        """All the versions with their names and states, newest first. Takes one query."""
+        """The versions that have history rows, with their names and states, newest first. Takes one query."""
         return self.summaries_from([row for trail in changes.trails_of(self.versions).values() for row in trail])
 
     def summaries_from(self, history: Sequence[VersionRow]) -> list[VersionSummary]:
-        """Return all the versions with their names and states, newest first, from loaded history rows
-        (oldest first).
+        """Return the versions that have rows in `history`, with their names and states, newest first.
+
+        `history` is the loaded history rows, oldest first.
         """
         names = {chapter.version: chapter.name for chapter in self.numbered}
         found = []

@@ -41,7 +41,8 @@ class ResultCache[T]:
     """An in-process cache whose entries expire when the audit trail shows that their data has changed.
 
     A result depends on the columns that its queries name, on rows being added to or deleted from their tables, and on
-    any cached results that it used. One that read an untracked table is not cached. Callers must not modify results.
+    any cached results that it used. One that read an untracked table is not cached, unless the table is in `ignoring`
+    or `CONSTANT_TABLES`. Callers must not modify results.
     """
 
     def __init__(self, ignoring: Collection[str] = (), room: int = 128) -> None:

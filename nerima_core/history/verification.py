@@ -127,7 +127,10 @@ def _chain(anchor: Anchor | None, last: Link | None, tell: Callable[[int], None]
 
 
 def _is_unbroken_chain(last: Link | None, links: Sequence[Link]) -> bool:
-    """Return whether the links form an unbroken chain after `last`. The final link's signature then covers them all."""
+    """Return whether the links form an unbroken chain after `last`, and the final one is validly signed.
+
+    That signature then covers them all.
+    """
     sequence, previous = (last.sequence, last.digest) if last else (0, "")
     for link in links:
         if (link.sequence, link.previous) != (sequence + 1, previous) or not _digest_matches(link):

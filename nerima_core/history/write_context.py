@@ -52,7 +52,7 @@ _request_id: ContextVar[str] = ContextVar("history_request_id", default="")
 
 
 def current_write() -> WriteContext | None:
-    """Return the tracked write in progress, or None outside `save_as`."""
+    """Return the tracked write in progress, such as a `save_as` or a bulk write, or None if there is none."""
     return _current.get()
 
 
@@ -62,7 +62,10 @@ def writing(write: WriteContext) -> AbstractContextManager[object]:
 
 
 def current_request_id() -> str:
-    """Return the id shared by all history rows that the current request or command writes; "" outside both."""
+    """Return the id shared by the history rows that the current request or job writes; "" if none is set.
+
+    A command has one only if it uses `request_id`.
+    """
     return _request_id.get()
 
 

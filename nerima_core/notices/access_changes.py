@@ -17,7 +17,8 @@ from nerima_core.organization.models import AccessChange, AccessChangeStatus, Ro
 def notify(sender: Any, rows: Sequence[AccessChange], **kwargs: Any) -> None:
     """Notify the people concerned of written AccessChange rows, with one notice per person however many rows there are.
 
-    It is a receiver of `rows_written`.
+    It is a receiver of `rows_written`. The first row decides the recipients and the text. In a reorganization, only the
+    first access change is notified.
     """
     if _continues_reorganization(rows):
         return

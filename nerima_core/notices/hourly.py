@@ -52,9 +52,10 @@ def plan(at: datetime) -> None:
 
 @transaction.atomic
 def plan_start(now: datetime) -> None:
-    """Queue the periodic jobs that run when the worker starts.
+    """Queue the periodic jobs that run when the worker starts. Does nothing unless WATCH_OPERATION is set.
 
-    The regular hourly run keeps its time, however often the worker is restarted.
+    The regular hourly run keeps its time, however often the worker is restarted, except that it runs at once after an
+    upgrade.
     """
     if not settings.WATCH_OPERATION:
         return

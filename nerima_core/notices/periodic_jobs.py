@@ -29,7 +29,10 @@ def define(work: Work, name: str = "") -> str:
 
 
 def run(names: Iterable[str], now: datetime) -> None:
-    """Run each of the named periodic jobs. A failure is logged, and does not stop the others."""
+    """Run the named periodic jobs, skipping any that is running or has killed a worker and awaits its retry.
+
+    A failure is logged, and does not stop the others.
+    """
     for name in names:
         try:
             _attempt(name, now)

@@ -11,7 +11,7 @@ _CLAUSE_END = re.compile(r"(?<=[」』）])|(?<=.)(?=[、， ])")
 def subject_of(text: str) -> str:
     """Return a mail subject made of the text's leading sentences that fit, or else of its first sentence.
 
-    That sentence is shortened only if it is very long.
+    That sentence is shortened only if it is very long. If it has no place to cut, a generic subject is returned.
     """
     line = " ".join(text.split())
     sentence_ends = [match.end() for match in _SENTENCE_END.finditer(line)]

@@ -1,8 +1,8 @@
 """The rules for access changes (権限の変更): roles that can read requests or incidents, and another user's credentials.
 
-Such a change needs a reason and is recorded. One that would give an administrator more access needs a second
-administrator's approval. Pages, the admin and the import all write assignments, so their rules are enforced by a
-receiver of the write itself.
+Such a change needs a reason and is recorded. One that would give an administrator more access needs the approval of a
+second administrator, if there is one. Pages, the admin and the import all write assignments, so their rules are
+enforced by a receiver of the write itself.
 """
 
 from collections.abc import Sequence
@@ -69,7 +69,8 @@ def is_self_grant(assignment: Assignment, before: Any, actor: Actor) -> bool:
 def watch_assignments(sender: Any, rows: Sequence[Assignment], **kwargs: Any) -> None:
     """Check each written assignment of a sensitive role, and record it as an AccessChange.
 
-    It is a receiver of `rows_written`. Raises ReasonRequired or ApprovalRequired, which rolls the write back.
+    It is a receiver of `rows_written`. The system's own writes are exempt, except for an import. Raises ReasonRequired
+    or ApprovalRequired, which rolls the write back.
     """
     write = current_write()
     if write is None or (write.actor.pk is None and write.action != IMPORT):
@@ -112,9 +113,9 @@ def request_assignment(assignment: Assignment, *, actor: User, reason: str) -> A
 
 @transaction.atomic
 def set_password(user: User, password: str, *, actor: Actor, reason: str) -> AccessChange:
-    """Set another user's password, or request approval for it if a second administrator exists.
+    """Set another user's password, or request approval if `actor` is a user and another administrator exists.
 
-    Raises ReasonRequired.
+    Raises NotPermitted, ReasonRequired.
     """
     kind, encoded = AccessChangeKind.PASSWORD, make_password(password)
     if approvers(actor):

@@ -77,7 +77,8 @@ def uses_of(row: Model) -> list[str]:
 def on_referring_rows(stored: Model | None, row: Model) -> list[str]:
     """Return the counts of the rows that refer to an edited master row; `[]` if it is new or its meaning is unchanged.
 
-    This is the default way to describe an edit's effects, because referring rows show the master row's current values.
+    A change of only its position, source note or validity period does not count. This is the default way to describe an
+    edit's effects, because referring rows show the master row's current values.
     """
     if stored and changed_fields(stored, row) - _FIELDS_WITHOUT_EFFECT:
         return uses_of(stored)

@@ -82,7 +82,7 @@ def codes_off() -> frozenset[str]:
 def names_off(off: frozenset[str]) -> frozenset[str]:
     """Return the names of the actions, fields and codes that are disabled when the features in `off` are off.
 
-    These are the names that no other feature owns, and those in the features' `also_hides`.
+    These are their names that no feature still on owns too, and the names in their `also_hides`.
     """
     if not off:
         return frozenset()

@@ -31,9 +31,10 @@ class Renaming:
 
 
 def rename_dependent_rows(before: Municipality, after: Municipality, *, actor: Actor, reason: str) -> None:
-    """Rename the departments and head's titles that still use the municipality's old names, and send `ward_renamed`.
+    """Rename the departments and head's titles that still use the municipality's old names.
 
-    Rows that were given other names are unchanged.
+    Rows that were given other names are unchanged, and the privacy office is renamed only during set-up. Sends
+    `ward_renamed` if the municipality or that office was renamed.
     """
     renames_office = before.office != after.office and _was_named_today()
     renaming = Renaming(before, after, renames_office, actor, reason)

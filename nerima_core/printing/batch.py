@@ -140,7 +140,8 @@ class Volume:
     def finish(self) -> bytes:
         """Return the volume as a PDF with table of contents, bookmarks and page labels.
 
-        The same sheets give the same bytes. Raises ValueError if there are no sheets.
+        The same sheets, author and date (`printing.document_info`) give the same bytes. Raises ValueError if there are
+        no sheets.
         """
         import pikepdf
 

@@ -177,8 +177,9 @@ class Filler:
         return PrintedRow(key, self._label(key), "lines", lines, long, self.changed(*keys))
 
     def number_row(self, key: str) -> PrintedRow:
-        """Return a printed row with an activity number (業務登録番号), one digit per box, or a text row if it is
-        invalid.
+        """Return a printed row with an activity number (業務登録番号), one digit per box.
+
+        Return a text row instead if the number is invalid or the municipality uses another format.
         """
         boxes = number_boxes(self._plain(self.values, key))
         if boxes is None:

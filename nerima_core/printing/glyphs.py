@@ -158,7 +158,7 @@ def variant_warning(text: str) -> str:
 
 
 def with_variant_fonts(html: str) -> str:
-    """Return `html` with each kanji variant that the main font lacks wrapped in an element whose font has it.
+    """Return `html` with each kanji variant that only a fallback font has wrapped in an element in that font.
 
     Pango would choose the font by the base character alone and drop the variation selector.
     """

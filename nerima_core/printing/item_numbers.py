@@ -13,7 +13,8 @@ _NUMBERED = re.compile(
 def item_numbers(text: str) -> list[tuple[int, int]]:
     """Return the (start, end) offsets of the item numbers in a numbered list.
 
-    Return [] unless the numbers run 1, 2, 3 and so on. They may restart from 1 on any line.
+    Return [] unless the numbers run 1, 2, 3 and so on; they may restart from 1 at the start of a line. Also return []
+    if two neighbouring items have the same text, as in 「1歳児、2歳児」.
     """
     found = list(_NUMBERED.finditer(text))
     expected = 0

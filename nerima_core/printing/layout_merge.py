@@ -18,8 +18,8 @@ class _State:
 def edited_paths(trail: Iterable[Any], system_action: str) -> dict[int, frozenset[Path]]:
     """Return, by version id, the paths in a print layout's data that users changed, added or removed.
 
-    A version also has the edited paths of the versions before it. `trail` is the history rows of one layout, oldest
-    first.
+    A new version inherits the edited paths that the version before it has at that time. `trail` is the history rows of
+    one layout, oldest first.
     """
     states: dict[int, _State] = {}
     for entry in trail:

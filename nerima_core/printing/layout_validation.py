@@ -84,7 +84,7 @@ def part_errors(layout: Layout) -> dict[Path, str]:
 def removed_essentials(stored: Layout, edited: Layout) -> dict[Path, str]:
     """Return error messages, by path, for the parts from which an edit removes legally required text.
 
-    Text that was only moved to another part is not an error.
+    Only parts whose default has that text are checked. Text that was only moved to another part is not an error.
     """
     defaults, kept = layout_parts.default_leaves(stored["code"]), "\n".join(layout_parts.texts_of(edited).values())
     gone = [words for words in for_layout(stored["code"]).essentials if words not in kept]

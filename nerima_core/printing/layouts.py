@@ -29,8 +29,8 @@ Seed = dict[str, Any]
 def seed_layouts(actor: Actor, ours: Municipality | None = None) -> list[SheetLayout]:
     """Create or update the stored layouts from the defaults, keeping the parts that the office has edited.
 
-    The wording is adapted to `ours`, by default this database's municipality. Return the versions that are new or whose
-    wording changed. Issued documents keep their wording (`printing.issued_layouts`).
+    The wording is adapted to `ours`, by default this database's municipality. Return the versions that were created
+    from a default or whose wording changed. Issued documents keep their wording (`printing.issued_layouts`).
     """
     stored: dict[str, list[SheetLayout]] = {}
     for layout in SheetLayout.objects.select_for_update():

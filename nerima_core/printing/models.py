@@ -31,7 +31,7 @@ class SheetLayout(TrackedModel):
     draft_mark = models.BooleanField("標題に「（案）」を付ける", default=False)
     wording = models.JSONField("文言", default=dict)
     adopted_on = models.DateField("採用した日", null=True, blank=True, editable=False)
-    # Null while the version still has its initial wording, so no document can have been issued with another.
+    # While this is null, reprints use the current wording and do not look for an earlier one in the history.
     revised_at = models.DateTimeField("文言の変更日時", null=True, blank=True, editable=False)
     seed_digest = models.CharField("元にした初期値", max_length=64, blank=True, default="", editable=False)
 

@@ -24,8 +24,8 @@ def register_issued_pdf_source(code: str, issued: Issued) -> None:
 def print_rows(sheet: sheets.Sheet, rows: Iterable[Any], *, today: date, allow_missing: bool = False) -> bytes:
     """Return one PDF of `rows`, each starting on a new page in the layout for its own date (`today` for a draft).
 
-    An issued row gives its stored PDF, or raises a DomainError that says why it cannot. The PDF's title is the sheet's,
-    plus the row's label if there is only one row.
+    If the sheet stores its PDFs, an issued row gives the stored one, or raises a DomainError that says why it cannot.
+    The PDF's title is the sheet's, plus the row's label if there is only one row.
 
     Raises MissingGlyphs if the fonts lack a character, unless `allow_missing` lets it print as 〓. Raises NoLayout if
     no layout is in force on a form's date.

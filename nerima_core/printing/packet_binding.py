@@ -29,8 +29,8 @@ class Section:
 def bind(sections: Sequence[Section], *, title: str, name: str = "") -> bytes:
     """Return `sections` as one PDF with stamped pages and bookmarks for the papers and their parts.
 
-    `name` is the recipient, printed on the first page. The same input gives the same bytes. Raises ValueError if
-    `sections` is empty.
+    `name` is the recipient, printed on the first page. The same input, author and date (`printing.document_info`) give
+    the same bytes. Raises ValueError if `sections` is empty.
     """
     import pikepdf
 

@@ -89,11 +89,11 @@ def static_root() -> Path:
 
 
 def render(fragments: Sequence[str], *, title: str, pictures: Pictures = None) -> bytes:
-    """Render HTML fragments as a bookmarked PDF (PDF/A-2a, PDF/UA-1), each fragment starting on a new page.
+    """Render HTML fragments as a bookmarked PDF/A-2a file, each fragment starting on a new page.
 
-    `fragments` come from `sheets.render_fragment`, so they are already escaped. `pictures` supplies the images for
-    their `attachment:<digest>` URLs. The author, date and page numbering come from `printing.document_info`. The same
-    input gives the same bytes.
+    It also declares PDF/UA-1 if its tags meet that standard. `fragments` come from `sheets.render_fragment`, so they
+    are already escaped. `pictures` supplies the images for their `attachment:<digest>` URLs. The author, date and page
+    numbering come from `printing.document_info`. The same input gives the same bytes.
     """
     return render_html(document(fragments, title, document_info.current()), pictures)
 

@@ -65,6 +65,7 @@ def get_or_render(texts: Iterable[str], made: Callable[[], bytes]) -> bytes:
     """Return a cached PDF, calling `made` to create it on a cache miss.
 
     The PDF must depend only on `texts`, the current document info and the style sheets, which form the cache key.
+    Inside `in_folder`, the key leaves out the date.
     """
     about = document_info.current()
     # In a cache folder a PDF keeps the date of its first render. Otherwise everything would be rendered again daily.

@@ -39,8 +39,8 @@ class PdfPart:
 def join(parts: Sequence[PdfPart], *, title: str) -> bytes:
     """Return `parts` concatenated as one PDF, each with a bookmark and with page labels that start from 1.
 
-    Active content of uploaded PDFs is dropped. The same parts give the same bytes. Raises ValueError if `parts` is
-    empty.
+    Active content of uploaded PDFs is dropped. The same input, author and date (`printing.document_info`) give the same
+    bytes. Raises ValueError if `parts` is empty.
     """
     import pikepdf
 

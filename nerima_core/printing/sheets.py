@@ -40,8 +40,8 @@ def render_fragment(
 ) -> SafeString:
     """Render an official form as HTML for both screen and print, marking the values that differ from `baseline`.
 
-    `standing` is a status mark to print on it, such as "not in force". Raises BrokenLayout if the layout's wording has
-    an error.
+    `standing` is a status mark to print on it, such as "not in force". Raises BrokenLayout if an error in the layout's
+    wording makes rendering fail.
     """
     if isinstance(layout, SheetLayout):
         request_layouts.note_read(layout)
@@ -65,7 +65,10 @@ class Layouts:
         self._past = cache(issued_layouts.LayoutHistory)
 
     def of(self, row: Any, *, today: date) -> SheetLayout:
-        """Return the layout for `row`, as `layout_for` does but without a query per row. Raises NoLayout."""
+        """Return the layout for `row`, as `layout_for` does but without a query per row. Raises NoLayout.
+
+        Unlike `layout_for`, it ignores `Sheet.layout_code` and uses the sheet's own code.
+        """
         day, issued = self._sheet.form_date(row) or today, self._sheet.issued
         # Periods of one sheet never overlap (SheetLayout.clean), so at most one is found.
         layout = next((one for one in self._all if one.holds_on(day)), None)

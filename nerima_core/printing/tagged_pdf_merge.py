@@ -40,7 +40,10 @@ class PdfMerger:
         return range(first, first + len(pages))
 
     def write(self, title: str) -> bytes:
-        """Return the merged PDF with its title, author, date and language set. The same parts give the same bytes."""
+        """Return the merged PDF with its title, author, date and language set.
+
+        The same parts, title, author and date give the same bytes.
+        """
         pdf = self._pdf
         if self._owners:
             numbers = [item for pair in enumerate(self._owners) for item in pair]

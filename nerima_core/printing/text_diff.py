@@ -2,8 +2,8 @@
 
 Lists are compared item by item, ignoring item numbers. Prose is compared word by word within the changed clause. Moved
 text is marked, except within a plain list. A date, a number with its counter or an address part counts as one word, so
-a mark never covers a single digit of 「令和4年6月」 or separates a character from its combining mark. Deleted words are
-not shown in print.
+a mark never covers a single digit of 「令和4年6月」 or separates a character from its combining mark. The marked text
+of a printed sheet leaves out deleted words.
 """
 
 import re
@@ -260,8 +260,9 @@ def _block(pairs: list[tuple[str, str]]) -> tuple[str, str]:
 
 
 def _compare_separators(new: list[tuple[str, str]], old: list[tuple[str, str]]) -> Iterator[Run]:
-    """Yield segments that mark each phrase whose separator changed, for a text whose phrases are all in
-    the baseline.
+    """Yield segments that mark each phrase whose separator changed, for a text with no new phrases.
+
+    Nothing is marked if the two texts have different numbers of phrases.
     """
     for at, (phrase, separator) in enumerate(new):
         same = len(new) != len(old) or separator == old[at][1]

@@ -41,8 +41,9 @@ def phrases(text: str) -> list[str]:
 
 
 def wrap_title_phrases(html: str) -> str:
-    """Return `html` with each phrase of a long title in a span of the class `phrase` (page.css), which
-    does not wrap.
+    """Return `html` with each phrase of a long title in a span of the class `phrase` (page.css).
+
+    Such a span does not wrap, unless its phrase is longer than `LONGEST`.
     """
     return _TITLE.sub(lambda found: found[1] + _title(found[2]) + found[3], html)
 

@@ -15,9 +15,10 @@ from nerima_core.signin.models import Session
 
 
 def record_directory_states(states: Mapping[User, DirectoryState]) -> None:
-    """Store each user's LDAP directory state, and end the sessions of users who are newly disabled or missing there.
+    """Store each user's LDAP directory state, and end the sessions of LDAP users newly disabled or missing.
 
-    The given instances are updated too. Nothing is written for a user whose state and sign-in method are unchanged.
+    A user found in the directory is switched to LDAP sign-in, unless the account was explicitly made local. The given
+    instances are updated too. Nothing is written for a user whose state and sign-in method are unchanged.
     """
     changed = {}
     for user, state in states.items():

@@ -49,8 +49,8 @@ class Group:
 class ConditionalForm(TwoColumnForm):
     """A form with groups of fields that certain choices reveal.
 
-    A group with an error or with entered text is always shown. If no choice reveals a group, the selections in it are
-    discarded, and text left in it is an error.
+    A group with an error or with entered text is always shown. If no choice reveals a group, text left in it is an
+    error once that text or the choice has been changed. If the group has no text, its selections are discarded.
 
     GROUPS       the key, the heading and the field names of each group
     GROUP_HINTS  by key, a sentence that the group shows; such a group needs no field

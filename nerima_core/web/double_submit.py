@@ -1,9 +1,9 @@
 """Prevents a form that is submitted twice from doing its work twice.
 
-A repeat with the same values does nothing, and redirects where the first submission did. It waits if the first is still
-running, and a rejected submission is not remembered. A repeat with other values reaches its view, where `create_once`
-requires confirmation before it stores a second row. All this, like the check for a stale page, depends on the page
-token, so a signed-in POST without one is rejected here.
+A submission is remembered if it wrote to the database and redirected without an error. A repeat with the same values
+then does nothing, and redirects where the first did. It waits if the first is still running. A repeat with other values
+reaches its view, where `create_once` requires confirmation before it stores a second row. All this, like the check for
+a stale page, depends on the page token, so a signed-in POST without one is rejected here, except on public pages.
 """
 
 import json

@@ -56,7 +56,10 @@ class ListAdmin(ReadOnlyAdmin):
         return [*self.search_fields, *texts]
 
     def get_search_results(self, request: HttpRequest, queryset: QuerySet, search_term: str) -> tuple[QuerySet, bool]:
-        """Search as usual and, if the term is a single date, also return the versions in force on that day."""
+        """Search as usual and, if the term is a single date, also return the versions in force on that day.
+
+        The date search applies only if `list_display` has `valid_from`.
+        """
         found, has_duplicates = super().get_search_results(request, queryset, search_term)
         with suppress(wareki.DateTextError):
             typed = wareki.parse(search_term)

@@ -266,7 +266,7 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         return f"{page.total:,}{self.unit}"
 
     def is_filtered(self) -> bool:
-        """Return whether any filter is active."""
+        """Return whether any of the view's own `filters` is active. Column conditions do not count."""
         return bool(self.values)
 
     def get_selects(self) -> list[dict[str, Any]]:
@@ -311,8 +311,10 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         return {}
 
     def _first_row_hint(self) -> dict[str, str]:
-        """Return the hint and link for adding the first row; `{}` if the list is filtered or the user
-        may not add one.
+        """Return the hint and link for adding the first row.
+
+        Return `{}` if the request has a query string, the list has no route for adding a row, or the user may not add
+        one.
         """
         route, label = self.start or self.create or ("", "")
         if self.request.GET or not route or not rules.may(self.user, route):

@@ -78,7 +78,8 @@ def store(request: HttpRequest, response: HttpResponse, writes: RequestWrites) -
 def is_step(request: HttpRequest, response: HttpResponse) -> bool:
     """Return whether the request may have completed a task: it is a write that redirects, and not a mere edit.
 
-    A rejected request may redirect too, so this does not prove success.
+    `mark_no_task_completed` makes it False, and `mark_as_step` lets an edit count. A rejected request may redirect too,
+    so this does not prove success.
     """
     if request.method in {"GET", "HEAD"} or not response.has_header("Location") or hasattr(request, _KEEPS):
         return False

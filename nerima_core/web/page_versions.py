@@ -56,7 +56,8 @@ def check(
 ) -> None:
     """Raise StalePage if `rows` or their related rows have changed since the submitted page was shown.
 
-    A change that was reverted does not count. Nothing is checked unless the action requires it.
+    It is also raised if the page token is missing or belongs to another step. A change that was reverted, or for which
+    `is_known` returns True, does not count. Nothing is checked unless the action requires it.
     """
     if not is_required(request, route):
         return
@@ -114,7 +115,8 @@ def _differences(
 ) -> Iterator[changes.Change]:
     """Yield the field changes that the history rows in `written` made to the rows with the primary keys `keys`.
 
-    For each row, the last of those history rows is compared with the one before the first.
+    For each row, the last of those history rows is compared with the one before the first. Changes that the user knows
+    of are left out, and so are `parents`, lock and digest columns and a new row's default values.
     """
     trail = model.history.order_by("history_id")  # type: ignore[attr-defined]
     before, after = {}, {}

@@ -88,7 +88,7 @@ def menu_of(roles: frozenset[str], off: frozenset[str] = frozenset()) -> tuple[M
 
 @cache
 def parents_of(roles: frozenset[str], off: frozenset[str] = frozenset()) -> dict[str, str]:
-    """Return a dict from each page that these roles may open outside their menu to the page that links to it."""
+    """Return {page: the page that links to it} for the pages that these roles reach that way, not by the menu."""
     used = _used_by(roles)
     allowed = allowed_pages(roles, off)
     parents = {}

@@ -290,8 +290,9 @@ class FormStep(ServiceStep, FormMixin):
     def guarded_columns(self, form: BaseForm) -> lost_updates.IsGuarded:
         """Return a predicate (row, column name) for the columns in which the step must not overwrite a concurrent save.
 
-        Those are the columns that have a field in the form, all those of a row that the step edits, and all that a
-        plain save writes. For values that other steps derive in further rows, the latest save wins.
+        Those are the columns that have a field in the form, and all but the bookkeeping ones of a row that the step
+        edits or that a plain save writes. For values that other steps derive in further rows, the latest save wins. No
+        column is guarded if the POST has its own lock (`has_own_lock`) or `form` is not a single Django form.
         """
         if self.has_own_lock() or not isinstance(form, BaseForm):
             return lambda row, name: False
@@ -383,7 +384,7 @@ class FormStep(ServiceStep, FormMixin):
 class ServiceFormView(FormStep, ServiceView, generic.FormView):
     """A form page that calls one service.
 
-    It responds 200 to a GET, 422 with the input on errors, and 303 on success.
+    It responds 200 to a GET, 422 with the input on errors, 409 if the page was stale, and 303 on success.
     """
 
     http_method_names = ["get", "head", "post"]

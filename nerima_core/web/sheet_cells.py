@@ -50,10 +50,10 @@ class SheetCells:
 
 
 def read_sheet(code: str, version: Model, baseline: Model | None = None) -> SheetCells:
-    """Return the cells of the official form `code` for a register entry's version, in today's layout.
+    """Return the cells of the official form `code` for a register entry's version, in the layout for its date.
 
-    Differences from `baseline` are marked. The versions must be loaded with whatever that form's `values` function
-    reads.
+    A draft uses today's layout. Differences from `baseline` are marked. The versions must be loaded with whatever that
+    form's `values` function reads.
     """
     sheet = sheets.get(code)
     layout = sheets.layout_for(sheet, version, today=timezone.localdate())

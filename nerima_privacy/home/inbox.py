@@ -56,8 +56,8 @@ _MEMOS: dict[str, ResultCache[list[_Reading]]] = defaultdict(
 def inbox_of(user: User, day: date, room: int = ROWS, trail: dict[int, object] | None = None) -> Inbox:
     """Return the user's own and awaited tasks for the home page. `room` limits the number of ordinary rows.
 
-    Each group of task sources is cached until one of its tables is written. Calls that pass the same `trail` dict share
-    the query that checks for such writes (see `ResultCache.get`).
+    Each group of task sources is cached until one of its tables is written; `is_live` sources are always read afresh.
+    Calls that pass the same `trail` dict share the query that checks for such writes (see `ResultCache.get`).
     """
     sources = _sources(user, day)
     if sources and trail is not None:

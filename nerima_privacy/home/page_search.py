@@ -64,9 +64,9 @@ def find(text: str, user: User, day: date) -> list[Match]:
 
 
 def find_by_words(text: str, user: User, day: date) -> list[Match]:
-    """Split `text` into words and search the product's pages for them. This is the fallback if `find` has no result.
+    """Search the product's pages for the first four words of `text`, as the fallback if `find` has no result.
 
-    Matches of all the words come first, then the best matches of each word in turn.
+    Matches of all those words come first, then the best matches of each word in turn.
     """
     words = _WORD.findall(unicodedata.normalize("NFKC", text[:LONGEST_QUERY]))[:_MOST_WORDS]
     each = zip_longest(*(find(word, user, day)[:_PER_WORD] for word in words))

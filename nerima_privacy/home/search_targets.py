@@ -62,7 +62,10 @@ class Destination:
 
 
 def destinations(day: date) -> list[Destination]:
-    """Return all search targets on `day`, without filtering by permission. Takes one query."""
+    """Return the search targets on `day`, without filtering by permission. Takes one query.
+
+    The forms, settings and manual sections of features that are off are left out.
+    """
     ours, layouts = municipality.last_read(), SheetLayout.objects.as_of(day).exclude(code=OWN_LETTER)
     rows = layouts.values_list("code", "form_label", "title", "wording__ward")
     return _build_destinations(
@@ -79,7 +82,11 @@ def _build_destinations(
 
 
 def _layout_destination(code: str, number: str, title: str, day: date) -> Destination:
-    """Return the search target for a layout: the form if staff fill it in, otherwise the layout's edit page."""
+    """Return the search target for a print layout.
+
+    It links to the list page for a record or register, to the blank form for a request form, and otherwise to the
+    layout's edit page.
+    """
     name = name_of(code, title)
     label, names = f"{number}　{name}".strip(), (number, name)
     edit = Link("番号・文言を編集", reverse("edit_layout", args=[code]), ("edit_layout",))

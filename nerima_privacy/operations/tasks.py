@@ -16,7 +16,10 @@ from oversight.audits.standard_items import standard_items
 
 @register
 class Problems(TaskSource):
-    """The task source for current operational problems. They are not database rows, so `read` computes them."""
+    """The task source for current operational problems, except those that are expected (`is_expected`).
+
+    They are not database rows, so `read` computes them.
+    """
 
     code, title, order = "problems", "稼働状況", 5
     verb = "稼働上の問題に対処する"

@@ -48,7 +48,8 @@ def newest(known: Setting, limit: int) -> list[Event]:
 def entries(known: Setting) -> list[dict[str, Any]]:
     """Return a dict for each public assessment, with its `name`, `facts` (label, text) and `files` (URL, label).
 
-    A report (評価書) that was struck out is omitted at once, and so is an assessment with no report left.
+    The URL is "" for a file that is held back (`HELD`). A report (評価書) that was struck out is omitted at once, and
+    so is an assessment with no report left.
     """
     rows = Assessment.objects.on_site(known.today).select_related("work").order_by("-pk")
     found = []

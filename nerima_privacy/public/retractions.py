@@ -38,7 +38,10 @@ def has_retractions() -> Exists:
 
 
 def retractions(key: UUID) -> Iterator[Retraction]:
-    """Yield the activity's starts, changes and abolitions that were already public when they were cancelled."""
+    """Yield the activity's starts, changes and abolitions that were already public when they were cancelled.
+
+    A version that only followed a reorganization (組織改正) does not count as a change.
+    """
     versions = sheets.printable().filter(has_retractions(), activity__token=key).in_bulk()
     trail = ActivityVersion.history.filter(id__in=versions).order_by("id", "history_id")
     # an abolition applies again if its cancellation is undone

@@ -57,7 +57,7 @@ def _fault(word: str, official: Sequence[str]) -> str:
 def query_variants(text: str, synonyms: Synonyms) -> list[tuple[str, tuple[str, ...]]]:
     """Return the queries to search for: `text` itself, then its variants with synonyms substituted.
 
-    Each query is paired with the official terms that were substituted into it.
+    There are at most `MAX_QUERY_VARIANTS`. Each query is paired with the official terms that were substituted into it.
     """
     choices = [[(phrase, ""), *_replaced(phrase, synonyms)] for phrase in understand(text).phrases]
     variants = islice(product(*choices), 1, MAX_QUERY_VARIANTS)

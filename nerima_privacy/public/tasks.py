@@ -98,7 +98,10 @@ class _Update(NamedTuple):
 
 
 def _first_unsent() -> date | None:
-    """Return the day of the earliest publication that is missing from the uploaded public site, or None."""
+    """Return the day of the earliest publication that is missing from the uploaded public site, or None.
+
+    Only file register entries, minutes, opinions, yearly incident tables, errata and assessments are looked at.
+    """
     exported_at = Subquery(changes.uploads().values("exported_at")[:1])
     is_unsent = Q(history_date__gt=exported_at) | Q(~Exists(changes.uploads()))
     first, *others = (

@@ -44,7 +44,7 @@ def fragment(report: AnnualReport, errata: Sequence[Erratum]) -> SafeString:
 def append_to_pdf(content: bytes, report: AnnualReport, allow_missing: bool) -> bytes:
     """Return the report's PDF `content` with its errata sheet (正誤表) appended, or unchanged if it has no errata.
 
-    Raises MissingGlyphs unless `allow_missing`.
+    Raises MissingGlyphs if the fonts lack a character of the errata, unless `allow_missing`.
     """
     if not (errata := in_effect(report)):
         return content

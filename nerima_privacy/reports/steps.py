@@ -175,7 +175,8 @@ class Preparation:
     def _can_request_approval(self) -> bool:
         """Return whether the step can offer a button that requests the report's approval (決裁) directly.
 
-        It cannot if a cross-check fails, because the reason for the mismatch is entered on the issue page.
+        The report must have a layout and await that request, and the user must be permitted to issue it. No cross-check
+        may fail, because the reason for a mismatch is entered on the issue page.
         """
         is_fit = self.has_layout and "issue_annual_report" in self.may and not mismatches(self.checks)
         return is_fit and awaits_request(PAPER_KIND, self.report)

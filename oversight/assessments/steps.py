@@ -50,7 +50,8 @@ class AssessmentProgress:
     def steps(self) -> list[Step]:
         """Return the work's (事務) checklist: enter its head counts, the running, due or last assessment, other duties.
 
-        The counts are of data subjects and of the staff who handle their data.
+        The counts are of data subjects and of the staff who handle their data. A work that has ended gets only its end
+        and its remaining duties.
         """
         standing, ended_on = self.standing, self.standing.work.ended_on
         if ended_on is not None and ended_on <= self.today:
@@ -88,7 +89,10 @@ class AssessmentProgress:
         return [Step(_JUDGEMENT, note="人数の入力後に、評価の種類と以後の手順が決まります。")]
 
     def _coming(self, due: Point) -> list[Step]:
-        """Return a preview of the steps of a privacy impact assessment that is due but has not started."""
+        """Return a preview of the steps of a privacy impact assessment that is due but has not started.
+
+        Return [] if no level of assessment is determined.
+        """
         level, newest = self.standing.threshold.level, self.standing.newest
         if due.kind == PointKind.CORRECT and newest:
             row = Assessment(level=newest.level, occasion=Occasion.CORRECTION)

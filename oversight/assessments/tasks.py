@@ -184,9 +184,10 @@ def _why_outdated(row: Assessment) -> str:
 
 @register
 class WorksWithoutActivity(TaskSource):
-    """Tasks for work under a privacy impact assessment that is not linked to a registered activity (業務登録).
+    """Tasks for ongoing work under a privacy impact assessment that is not linked to a registered activity (業務登録).
 
-    An assessment does not replace that registration. An assessment taken over from paper records creates no task.
+    An assessment does not replace that registration. Only work whose first assessment was begun in this application
+    gets a task; one taken over from paper records does not.
     """
 
     code, title, order = "unlinked_works", "業務登録のない評価対象の事務", 81

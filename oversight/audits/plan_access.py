@@ -1,4 +1,7 @@
-"""Decide who may cancel, replan or staff an audit. The audited department may not, unless nobody outside it can."""
+"""Decide who may cancel, replan or staff an audit.
+
+The audited department may not, except its privacy office staff, with a reason, if nobody outside it can.
+"""
 
 from datetime import date
 from enum import Enum, auto

@@ -65,8 +65,9 @@ class Findings(TaskSource):
 
 @register
 class PlannedAudits(TaskSource):
-    """Tasks for audits whose result is not finalized, in which the user's department is audited or
-    provides auditors.
+    """Tasks for the audits that the user may view and whose result is not finalized.
+
+    A user who has no step to take, such as the audited department's staff, gets only a note.
     """
 
     code, title, order = "audits", "監査の予定", 111

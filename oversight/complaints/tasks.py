@@ -20,7 +20,7 @@ _REOPENINGS = ComplaintNote.history.filter(complaint_id=OuterRef("pk"), action="
 
 @register
 class OpenComplaints(TaskSource):
-    """The to-do items for open complaints that need an answer.
+    """The to-do items for open complaints that need an answer, except those still to be referred to a department.
 
     The Act sets no deadline, so the target date is counted from the receipt or the last reopening.
     """

@@ -57,7 +57,10 @@ class RosterTable:
 
 
 def read_lines(filename: str, content: bytes, headings: Headings) -> RosterTable:
-    """Read the rows of every visible worksheet that has a staff number column. Raises TableError."""
+    """Read the rows of every visible worksheet that has a staff number column. Raises TableError.
+
+    Hidden rows, totals, page numbers and rows with neither a number nor a name are skipped.
+    """
     book, found = read_as_seen(filename, content), RosterTable()
     sheets = [sheet for sheet in book.sheets if not sheet.is_hidden and sheet.rows]
     for sheet in sheets:
@@ -107,7 +110,7 @@ def _columns(row: SheetRow, headings: Headings) -> dict[str, int]:
 def parse_rows[T](lines: Iterable[RosterLine], read: Callable[[Mapping[str, str]], T]) -> list[T]:
     """Call `read` on each row's cells and return the results.
 
-    Raises one ValidationError that names the rejected rows.
+    If any row is rejected, raises one ValidationError that lists the first 20 errors with their rows.
     """
     values, faults = [], []
     for line in lines:
@@ -124,7 +127,7 @@ def parse_rows[T](lines: Iterable[RosterLine], read: Callable[[Mapping[str, str]
 
 
 def day_in(text: str, around: Around) -> date | None:
-    """Parse a cell's text as a date, ignoring any time. Returns None for an empty cell. Raises ValueError."""
+    """Parse a cell's text as a date, ignoring any time. Returns None for a blank or a dash. Raises ValueError."""
     if not text.strip("-－―ー"):
         return None
     found = read_date(text, around).value

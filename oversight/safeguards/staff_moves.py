@@ -67,7 +67,8 @@ def _reassign(row: Designation, successor: Department | None, *, on: date, actor
 def restore_roster(successors: Mapping[int, set[int]], on: date, write: WriteContext) -> None:
     """Rejoin the entries of the staff roster that a reorganization split at `on`, after it is cancelled.
 
-    Each entry in a successor department is marked removed, and the entry that it continued gets its end date.
+    Each continuation is marked removed. The entry that it continued gets its end date, unless that entry's own end date
+    was edited since.
     """
     carried = Designation.objects.filter(continues__department__in=list(successors), valid_from__gte=on)
     rows: list[Designation] = []

@@ -48,9 +48,9 @@ class SelfChecks(TaskSource):
 
 @register
 class Remedies(TaskSource):
-    """The to-do items for each "no" (否) in a department's security self-check.
+    """The to-do items for the unresolved "no" (否) answers in departments' submitted security self-checks.
 
-    The department must remedy it, and the privacy office must then confirm that.
+    The department must remedy each, and the privacy office must then confirm that.
     """
 
     code, title, order = "self_check_remedies", "自己点検の改善事項", 107
@@ -138,9 +138,9 @@ class YearsToClose(TaskSource):
 
 @register
 class YearsToStart(TaskSource):
-    """The to-do item to start this fiscal year's safeguards plan. Its row is last year's plan.
+    """The to-do item to start this fiscal year's safeguards plan, if last year's plan tracked any duty.
 
-    No section has any duty in the new year until the office starts it.
+    Its row is last year's plan. No section has any duty in the new year until the office starts it.
     """
 
     code = "safeguards_to_start"

@@ -19,9 +19,10 @@ class FieldDisplay:
 
 
 def lines(version: ActivityVersion) -> list[FieldDisplay]:
-    """Return the version's fields for display, in the order of the form (domain §1.4). An unfilled field has "".
+    """Return the version's fields for display, in the order of the form (domain §1.4).
 
-    `version` must be loaded with its `first_registered_on`.
+    An unfilled field has "", but a missing change date is omitted. `version` must be loaded with its
+    `first_registered_on`.
     """
     first, changed = version.first_registered_on, version.changed_on
     days = [FieldDisplay("登録年月日", format_date(first) if first else "")]

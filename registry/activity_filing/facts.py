@@ -28,7 +28,8 @@ def keeping_of(file: PersonalFileVersion) -> str:
 def shared_facts_of(version: Version) -> dict[str, Any]:
     """Return the facts that an activity shares with its files, keyed by the file's field names.
 
-    For a file, `persons` is the count filed with the version, or else the file's newest count.
+    For a file, `persons` is the count filed with the version, or else the file's count as of today or, if later, the
+    version's start.
     """
     if isinstance(version, ActivityVersion):
         sources = "、".join(version.collected_from_labels)

@@ -154,7 +154,7 @@ def ask(
 def _ask_yes_or_no(form: ProjectModelForm, version: Version, name: str, words: Sequence[str], is_strict: bool) -> None:
     """Replace the boolean field `name` with yes/no radio buttons labeled `words`.
 
-    A new draft that was never saved starts unanswered, although the column defaults to False.
+    A new draft that was never saved starts unanswered unless its value is True, although the column defaults to False.
     """
     unanswered = None if name == "invites_proposals" else False
     form.fields[name] = forms.TypedChoiceField(

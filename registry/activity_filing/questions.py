@@ -114,7 +114,10 @@ def needed_field_names(version: Version) -> list[str]:
 
 
 def is_file_question_unanswered(version: Version) -> bool:
-    """Return whether the version is a new activity and nobody has yet said whether it keeps a personal data file."""
+    """Return whether the version is a new activity and nobody has yet said whether it keeps a personal data file.
+
+    Always False if the file register is switched off.
+    """
     is_unsaid = isinstance(version, ActivityVersion) and version.is_searchable is None
     return is_unsaid and is_new(version) and features.is_on("files")
 

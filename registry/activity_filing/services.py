@@ -42,8 +42,9 @@ Facts = Mapping[str, Any]
 
 
 def may_change(actor: Actor, version: Version) -> bool:
-    """Return whether `actor` may edit this version of an activity or file, or draft a change to it if it
-    is registered.
+    """Return whether `actor` may edit this version of an activity or file, or draft a change if it is registered.
+
+    Always False for a request for abolition (廃止).
     """
     verb = "revise" if version.status == FilingStatus.REGISTERED else "edit"
     return not version.ends_on and rules.may_on(actor, f"{verb}_{kind_of(version).code}", version)
@@ -53,7 +54,10 @@ def may_change(actor: Actor, version: Version) -> bool:
 def start_file(
     *, department: Department, values: Mapping[str, Any], used_by: Sequence[Activity], actor: Actor
 ) -> PersonalFileVersion:
-    """Create a personal file's draft, filling what `values` leaves blank from the first activity in `used_by`."""
+    """Create a personal file's draft, filling in blank shared facts from the first activity in `used_by`.
+
+    `has_sensitive` is not copied if the activity answered it under another legal definition.
+    """
     given = _with_kind(values)
     for activity in current_versions(ActivityVersion.objects.filter(activity__in=used_by[:1]), "activity_id"):
         facts = shared_facts_of(activity)
@@ -116,7 +120,8 @@ def answer_page(
 ) -> None:
     """Save a page of form answers to a draft, and `file_values` to the new personal file that is submitted with it.
 
-    A blank value for the file takes the activity's value. If `file_values` is None, only the answers are saved.
+    A blank value for a fact that the file shares with the activity takes the activity's value. If `file_values` is
+    None, only the answers are saved.
     """
     answer_questions(version, values=values, lock=lock, actor=actor)
     version.refresh_from_db()
@@ -161,7 +166,8 @@ def change_cell(
     """Draft a change to one cell of a registered activity or file, and to the `followers` that had the same value.
 
     `followers` are related activities and files. Return the draft and their drafts. If only a file's count of persons
-    changes, and not from a future date, it is recorded directly and `(version, [])` is returned.
+    changes, not from a future date, and no follower is an activity, it is recorded directly and `(version, [])` is
+    returned.
 
     `values` were entered over the text of `version`. Raises StaleEdit, or OtherVersion if the version in force on
     `starts_on` has other text there.
@@ -269,7 +275,10 @@ def _coming_start(activity: ActivityVersion) -> PartialDate:
 
 
 def _align_change_dates(version: Version, day: date | None, actor: Actor) -> None:
-    """Set the start date of the other changes in the version's filing to `day`, since all take effect together."""
+    """Set the start date of the other changes in the version's filing to `day`, since all take effect together.
+
+    Those that `actor` may not edit are skipped.
+    """
     for part in transitions.parts_of(version):
         if part != version and part.replaces_id and may_change(actor, part):
             _save(part, {"starts_on": day}, part.lock, actor)
@@ -285,8 +294,8 @@ def _move_starts(activity: ActivityVersion, former_start: PartialDate, actor: Ac
 def _apply_keeping(activity: ActivityVersion, keeping: str, actor: Actor) -> None:
     """Apply the answer on how an activity keeps its data (保有の方法) to its draft and its new personal files.
 
-    If the data can be searched by person, draft a file or update the drafted file's kind. If not, withdraw the new
-    files.
+    If the data can be searched by person, draft a file if the activity uses none, or else update the kind of its first
+    new file. If it cannot, withdraw the new files. The answer "unconfirmed" leaves the files alone.
     """
     is_searchable = None if keeping == "unconfirmed" else keeping in KEEPING
     if is_searchable != activity.is_searchable:

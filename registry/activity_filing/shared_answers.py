@@ -68,7 +68,7 @@ def sharing_note(version: Version, question: Question, followers: list[Follower]
 def shared_fact(version: Version, question: Question) -> str:
     """Return the name under which an activity and its files share this question's answer, or "" if it is not shared.
 
-    The name is a key of `shared_facts_of`.
+    The name is a key of `shared_facts_of`. A new file shares no answer unless its draft was returned.
     """
     if isinstance(version, ActivityVersion):
         names = SHARED_FIELDS | {"collection_method": "collected_from"}

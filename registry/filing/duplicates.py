@@ -15,7 +15,10 @@ _SHORTEST_PART = 4
 
 
 def is_nearly_same(name: str, other_name: str) -> bool:
-    """Return whether two names differ only in spelling, in a few characters, or by a part that was left out."""
+    """Return whether two names differ only in spelling, in a few characters, or by a part that was left out.
+
+    Usual endings, such as 業務, are ignored, and a name that consists only of them matches nothing.
+    """
     shorter, longer = sorted((_USUAL_ENDING.sub("", name_key(text)) for text in (name, other_name)), key=len)
     if not shorter:
         return False

@@ -208,7 +208,8 @@ class ProposalsOfAbolished(LeftoverRowsRule):
 class MissingCertificates(RecordRule):
     """A rule that finds finished outsourcings without a certificate of data return or disposal (返還・廃棄の証明書).
 
-    When the work passes to another contractor, the former contractor needs its own certificate.
+    When the work passes to another contractor, the former contractor needs its own certificate. A contract whose yearly
+    renewal is still undecided is ignored.
     """
 
     code, label, audited_in, is_supervision = "certificate", "証明書が未登録", "outsourcings", True
@@ -273,7 +274,10 @@ def partner_names(record: Any, book: PartnerIndex) -> list[str]:
 
 
 class ExpiredContracts(RecordRule):
-    """A rule that finds outsourcings still in force although their non-renewing contract has expired."""
+    """A rule that finds outsourcings still in force although their non-renewing contract has expired.
+
+    Those whose termination has been accepted are ignored.
+    """
 
     code, label, audited_in, is_deadline = "contract", "契約期間の経過", "outsourcings", True
     columns = [*RecordRule.columns, "contract_to"]
@@ -304,9 +308,10 @@ register(ExpiredContracts, OUTSOURCING)
 
 
 class PendingRenewals(RecordRule):
-    """A rule that finds expiring contracts whose renewal, change or end was requested but has not taken effect.
+    """A rule that finds expiring contracts whose renewal, change or end was requested but is still undecided.
 
-    The yearly renewal task (年度更新) does not list these contracts.
+    A renewal that awaits the department head is reported only once the contract has expired. The yearly renewal task
+    (年度更新) does not list these contracts.
     """
 
     code, label, audited_in, is_deadline = "renewal", "契約の更新が未了", "outsourcings", True
@@ -395,7 +400,8 @@ for _kind in KINDS.values():
 class UnlistedRecipients(RecordRule):
     """A rule that finds recurring provisions of data (外部提供) to a recipient that no personal data file lists.
 
-    All files of the providing activity (業務) are checked, because a provision does not say which file it uses.
+    All files of the providing activity (業務) are checked, because a provision does not say which file it uses. An
+    activity without a file is ignored.
     """
 
     code, label, audited_in = "recipient", "提供先の記載なし", "provisions"

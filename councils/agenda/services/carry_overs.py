@@ -32,8 +32,9 @@ _CANCELLED = Q(meeting__status=MeetingStatus.CANCELLED)
 def unfinished_items() -> QuerySet[AgendaItem]:
     """Return the manually entered agenda items that were deferred or removed.
 
-    This includes items that were taken up again or removed on purpose. If an item was carried over and its copy was
-    removed, as when that meeting is cancelled, the copy is left out: the original is the pending one.
+    A consultation on one question (論点) about a settled proposal counts as one too. The result includes items that
+    were taken up again or removed on purpose. If an item was carried over and its copy was removed, as when that
+    meeting is cancelled, the copy is left out: the original is the pending one.
     """
     # A point returns with its proposal while that is pending, and on its own once the proposal has been reported.
     is_alone = Q(proposal=None) | (~Q(point="") & Q(proposal__status__in=SETTLED))
@@ -41,9 +42,10 @@ def unfinished_items() -> QuerySet[AgendaItem]:
 
 
 def waiting_items(day: date, last: QuerySet | None = None) -> QuerySet[AgendaItem]:
-    """Return the agenda items that were deferred, or dropped with a cancelled meeting, and are not on a later agenda.
+    """Return the manually entered agenda items that wait to be carried over to another meeting.
 
-    Only meetings since `SUGGESTED_FOR` before `day` count, and the meeting `last` however old it is.
+    They are those of `unfinished_items` that were deferred, or dropped with a cancelled meeting, and are not on a later
+    agenda. Only meetings since `SUGGESTED_FOR` before `day` count, and the meeting `last` however old it is.
     """
     later = AgendaItem.objects.filter(pk__gt=OuterRef("pk"), meeting__body=OuterRef("meeting__body")).order_by()
     is_copy = Q(carried_from=OuterRef("pk"))
@@ -92,7 +94,10 @@ def add_carried_items(meeting: Meeting, *, actor: Actor, only: Collection[int] |
 
 
 def _copy_papers(old: AgendaItem, item: AgendaItem, actor: Actor) -> None:
-    """Copy the papers and attachments of `old` to `item`, as drafts because they were written for another date."""
+    """Copy the papers and attachments of `old` to `item`, as drafts because they were written for another date.
+
+    Papers that come from a proposal or a council letter are left out, and so are those that were removed individually.
+    """
     for paper in old.papers.filter(paper=None, is_from_filing=False).exclude(pk__in=letter_papers(old)):
         if paper.is_removed and paper.history.latest("history_id").action != "remove_agenda_item":
             continue

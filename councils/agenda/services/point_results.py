@@ -40,7 +40,8 @@ def apply_point_result(outcome: Outcome, proposal: Proposal, actor: Actor) -> bo
 def undo_point_result(outcome: Outcome, *, actor: Actor, action: str, reason: str) -> None:
     """Clear the council date and consultation number from a proposal's records when `outcome` is undone.
 
-    Does nothing unless the agenda item consulted the council on one specific question (論点) about the proposal.
+    Records that the council decided keep them. Does nothing unless the agenda item consulted the council on one
+    specific question (論点) about the proposal.
     """
     item = outcome.item
     if item.point and item.proposal is not None and item.consultation is not None:

@@ -20,7 +20,8 @@ from registry.records.models import Proposal
 def choose_meeting(request: SignedInRequest, pk: int) -> HttpResponse:
     """Show the meetings that can take the proposal (付議する会議の選択), nearest first.
 
-    Redirect to the agenda if there is only one, or to the meeting that already has the proposal.
+    Those of appeals boards and review bodies come last. Redirect to the agenda if there is only one, or to the meeting
+    that already has the proposal.
     """
     proposal = rules.find(Proposal.objects.all(), request.user, "view_proposal", pk=pk)
     kinds = [kind for kind in ROUTES if candidates(kind).filter(pk=pk).exists()]

@@ -38,7 +38,8 @@ def draft_council_letter(
 ) -> CouncilLetter:
     """Create a draft letter of `kind` for the agenda item's consultation (諮問).
 
-    A repeated submission returns the existing draft. Raises DomainError.
+    An existing draft is returned if it has the same `organ` and no `upload` is given. Raises DomainError, for example
+    if any other draft or letter in force of that kind exists.
     """
     action = DRAFT_ACTIONS[kind]
     locked_meeting(item.meeting, actor, action)
@@ -113,7 +114,10 @@ def edit_council_letter(
 
 
 def refresh_draft(letter: CouncilLetter, made_from: Snapshot, actor: Actor) -> None:
-    """Update a locked draft letter from the current meeting data, and clear the chair's confirmation."""
+    """Update a locked draft letter from the current meeting data, and clear the chair's confirmation.
+
+    An uploaded PDF is detached if the result or the consultation number has changed.
+    """
     if obstacle := blockers.missing_source(letter):
         raise DomainError(obstacle)
     letter.check_lock(letter.lock)  # Increment the version, so that open edit forms become stale.

@@ -75,9 +75,10 @@ def _end_earlier_publications(opinion: CouncilLetter, actor: Actor) -> None:
 
 
 def _create_condition_followup(opinion: CouncilLetter, actor: Actor) -> None:
-    """Create a follow-up (要対応事項) from the opinion's conditions and supplementary opinion (付帯意見).
+    """Create a follow-up (要対応事項) from the opinion's conditions and supplementary opinion (付帯意見), if any.
 
-    Does nothing if a proposal already tracks them, or if the result was entered as a historical record.
+    Does nothing if a proposal or an identical follow-up already tracks them, or if the result was entered as a
+    historical record.
     """
     item = opinion.item
     if not item.outcome.expects_opinion or (item.proposal_id and not item.point):

@@ -43,8 +43,8 @@ def route_of(item: AgendaItem) -> Route:
 def sync_proposal_with_agenda(proposal: Proposal, *, actor: Actor, action: str, reason: str = "") -> None:
     """Update the proposal's status and deferral date from its agenda items.
 
-    A pending proposal is scheduled (付議) while any of its items has no outcome. The deferral date is that of its last
-    deferral (継続審議).
+    A pending proposal is scheduled (付議) while any of its items has no outcome. The deferral date is when a
+    consultation on the whole proposal was last deferred (継続審議).
     """
     put_off = _outcomes(proposal).filter(
         result=Result.CONTINUED, item__block__kind=BlockKind.CONSULTATION, item__point=""

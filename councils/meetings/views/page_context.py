@@ -74,8 +74,9 @@ class MeetingPage:
         return WardSpeakersForm(meeting=self.meeting)
 
     def follow_ups(self) -> QuerySet[FollowUp]:
-        """Return the follow-ups (要対応事項) of this and the body's earlier meetings not yet reported to
-        the council.
+        """Return the open or answered follow-ups (要対応事項) of this and the body's earlier meetings.
+
+        These have not been reported to the council yet. Those that the user may not view are left out.
         """
         rows = FollowUp.objects.filter(meeting__body=self.meeting.body_id, meeting__held_on__lte=self.meeting.held_on)
         rows = rows.filter(status__in=[FollowUpStatus.OPEN, FollowUpStatus.ANSWERED])

@@ -120,7 +120,7 @@ def preparation_page(
 def _waiting(meeting: Meeting, lines: Sequence[WaitingMatter], chosen_key: str) -> dict[str, object]:
     """Return the template context for the matters waiting for the agenda, listing `chosen_key` first.
 
-    Links from to-dos set `chosen_key`.
+    At most `_MOST_WAITING` are listed. Links from to-dos set `chosen_key`.
     """
     shown = sorted(lines, key=lambda line: line.key != chosen_key)[:_MOST_WAITING]
     chosen = next((line for line in shown if line.key == chosen_key), None)

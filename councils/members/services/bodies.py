@@ -58,7 +58,7 @@ def create_body(
 def follow_renaming(sender: Any, renaming: Renaming, **kwargs: Any) -> None:
     """Update the bodies' names and secretariat names after the municipality or its privacy office is renamed.
 
-    Receives the `ward_renamed` signal.
+    A body is left unchanged if a new name is taken or too long. Receives the `ward_renamed` signal.
     """
     before, after = renaming.before, renaming.after
     for body in Body.objects.all():

@@ -97,7 +97,9 @@ class ReviewForm(ProjectForm):
         return self[f"text-{self.edited}"] if self.edited in self.lines else None
 
     def clean(self) -> dict[str, Any]:
-        """Check that a line range has both a role and at least one non-blank line."""
+        """Check that a chosen role has a line range with a non-blank line, and that a range with a last line has a
+        role.
+        """
         given = self.cleaned_data
         if given.get("role") and "first" not in self.errors and not self._range():
             self.add_error("first", "扱いを変更する行の番号を入力してください。範囲には、内容のある行が必要です。")
@@ -131,7 +133,8 @@ class ReviewForm(ProjectForm):
     def _answer(self, answers: Answers, how: str, key: str) -> None:
         """Record in `answers` the user's answer to the minutes import's question `key` and to identical questions.
 
-        `how` is "accept" to take the import's guess, or the `LineRole` to give to the lines in question.
+        `how` is "accept" to take the import's guess, or the `LineRole` to give to the lines in question. A question
+        about a missing value cannot be accepted.
         """
         for group in group_by_question(self.plan.questions()):
             if group.first.key == key and how == "accept":

@@ -151,7 +151,7 @@ def item_named(line: str, items: list[ParsedAgendaItem], *, exactly: bool = Fals
     """Return the agenda item that the line refers to, or None.
 
     The line must repeat the item's title. If it has the item's number, the title may be omitted or, unless `exactly` is
-    set, shortened.
+    set, shortened or merely similar.
     """
     if not items or len(line) > 400 or is_prose(line):
         return None
@@ -269,7 +269,10 @@ def _add_repeated(item: ParsedAgendaItem, again: ParsedAgendaItem, text: str, do
 
 
 def _roman_numeral_block(text: str) -> Block | None:
-    """Return a Block if the text is a Roman numeral followed by any short heading, or else None."""
+    """Return a Block if the text is a Roman numeral followed by a short heading, or else None.
+
+    Text with 「について」 is an item's title, so it does not count.
+    """
     found = re.fullmatch(r"[Ⅰ-Ⅻ][.．]?\s*(\S.{0,11})", text)
     return Block(BlockKind.OTHER, found[1]) if found and "について" not in text else None
 

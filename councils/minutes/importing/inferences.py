@@ -1,6 +1,7 @@
 """Infers from imported minutes who was absent, who presided, how each item was decided, and what needs checking.
 
-Only explicit statements are used. A failed inference becomes an `ImportIssue`.
+Absences and votes need an explicit statement, but who presided is guessed from who spoke, and every report counts as
+heard. A failed inference usually becomes an `ImportIssue`.
 """
 
 import re
@@ -70,7 +71,10 @@ class Findings:
 
 
 def findings_of(minutes: MinutesText) -> Findings:
-    """Infer absences, who presided, decisions and import issues from the utterances of parsed minutes."""
+    """Infer absences, who presided, decisions and import issues from the utterances of parsed minutes.
+
+    No decisions are inferred if the minutes list no member as present.
+    """
     found = Findings()
     _infer_attendance(minutes, found)
     _infer_topics_and_chairs(minutes, found)

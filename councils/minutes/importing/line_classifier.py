@@ -1,8 +1,8 @@
 """Proposes a role for each line of imported minutes.
 
-A heading only says what is expected below it. A line that does not look like that is never accepted just because of its
-position: it is either recognized on its own, or left out with a question. A role chosen by the user is kept, and
-classification of the following lines continues from it.
+A heading only says what is expected below it. A line that does not look like that is recognized on its own, or else is
+guessed from its position or left out, normally with a question. A role chosen by the user is kept, and classification
+of the following lines continues from it.
 """
 
 import re
@@ -47,7 +47,8 @@ def classify_lines(
 ) -> list[MinutesLine]:
     """Classify each line of the minutes by role, and return the lines.
 
-    `chosen` gives the roles set by the user. An issue is added to `doubts` for each omitted line or guessed role.
+    `chosen` gives the roles set by the user. Issues are added to `doubts` for the text that the classifier omits and
+    for its doubtful guesses.
     """
     lines = [
         MinutesLine(
@@ -84,9 +85,10 @@ def _value_under(heading: Heading) -> str:
 
 
 def _first_meeting(lines: list[MinutesLine], doubts: list[ImportIssue]) -> list[MinutesLine]:
-    """Return the lines of the first meeting only, and add an issue if the file contains a second meeting.
+    """Return the lines of the first meeting, and add an issue if the file contains a second meeting.
 
-    A second date heading (日時) starts another meeting if a title precedes it or attendees (出席者) follow.
+    A second date heading (日時) starts another meeting if a title precedes it or attendees (出席者) follow. Later lines
+    whose role the user chose are kept too.
     """
     headings = [None if line.is_chosen else heading_of(line.text) for line in lines]
     roles = [heading.role if heading else None for heading in headings]
@@ -387,7 +389,8 @@ class _LineClassifier:
     def _read_subtitle(self, at: int, item: MinutesLine) -> None:
         """Classify line `at` as a subtitle of `item` or as a new agenda item, and add a question either way.
 
-        Several such lines in a row, or one with the same indentation as the last item, are taken as items.
+        It is a subtitle if styled as one, or if it is a single line that is indented further than `item` or lies
+        between consecutively numbered items.
         """
         line = self.lines[at]
         below = self.lines[min(at + 1, len(self.lines) - 1)]

@@ -21,7 +21,8 @@ def is_closing(line: str) -> bool:
 def first_paper_line(lines: list[str], items: list[ParsedAgendaItem], *, after: int) -> int:
     """Return the index of the line at which the utterances end, or `len(lines)`.
 
-    That is the first date, paper number, paper title or closing line after the index `after`.
+    That is the first date, paper number, paper title or closing line after the index `after`. A line that continues a
+    sentence does not count, nor does a date or paper number after which the minutes go on.
     """
     titles = {fold(item.title) for item in items if item.papers}
     for at in range(after + 1, len(lines)):

@@ -1,6 +1,6 @@
 """Extracts the values of minutes (会議要録) from their classified lines and the user's corrections.
 
-Text is never dropped silently: anything not stored, or stored on a guess, is quoted in an `ImportIssue` with its line.
+Text that the parser leaves out, or stores on a doubtful guess, is reported in an `ImportIssue` with its line.
 """
 
 import re
@@ -29,7 +29,8 @@ _NOT_CLOSED = re.compile(r"[□☐](?:一部|全部)?非公開|非公開\w*理�
 def read_minutes(source: MinutesSource, answers: Answers | None = None) -> MinutesText:
     """Parse the source lines into a MinutesText, applying the user's `answers`.
 
-    Raises DomainError if nothing in the file looks like minutes. Anything else that is missing becomes a question.
+    Raises DomainError if nothing in the file looks like minutes and there are no `answers`. Otherwise, a missing title,
+    date, attendee list or the like becomes a question.
     """
     answers = answers or Answers()
     doubts = list(source.doubts)

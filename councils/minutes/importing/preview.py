@@ -33,7 +33,10 @@ from registry.records.sheets.kinds import KINDS
 
 
 class UnknownBody(DomainError):
-    """Raised when imported minutes belong to a council body (審議体) that is not registered."""
+    """Raised when minutes are imported while no council body (審議体) is registered at all.
+
+    If other bodies exist, its message is used in a question instead.
+    """
 
     def __init__(self, name: str) -> None:
         super().__init__(
@@ -220,7 +223,8 @@ def _seats_of(name: Name, roster: list[Appointment], plan: Plan) -> list[Appoint
 def _proposals(text: MinutesText) -> dict[int, Proposal]:
     """Return a dict from consultation number to the existing proposal that the agenda item is about.
 
-    Matches by the meeting date and number on a record, or else by exact title.
+    Matches by the meeting date and number on a record, or else by exact title if the proposal has no consultation
+    number yet.
     """
     carrying: dict[int, int] = {}
     for kind in KINDS.values():

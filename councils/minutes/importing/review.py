@@ -18,7 +18,8 @@ LINE_STATUSES = {"in": "取込み", "head": "見出し", "out": "除外", "open"
 class ReviewLine:
     """One line of an imported minutes file, as the review page shows it, with its import status (`fate`).
 
-    `in_file` is its text before the user's correction, and `role` is the `LineRole` value selected for it.
+    `in_file` is its text before the user's correction, or "" if it was not corrected. `role` is the `LineRole` value
+    selected for it.
     """
 
     line: MinutesLine

@@ -104,7 +104,10 @@ class Speakers:
         return (found[1], found[2]) if found else ("", line)
 
     def names_a_member(self, label: str) -> bool:
-        """Return whether the speaker label contains a council member's name."""
+        """Return whether the speaker label, apart from its role, is a listed council member's name.
+
+        A label that is also a listed official's title does not count.
+        """
         key = fold(label)
         bare = re.sub(MEMBER_ROLES, "", key)
         names = {bare, bare.strip("()"), bare.partition("(")[0]} - {""}

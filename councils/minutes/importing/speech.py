@@ -1,6 +1,6 @@
 """Classifies the lines in the record of speech as speakers, speech, summaries or agenda item titles.
 
-A question is raised wherever a line could belong to a different speaker, or to nobody.
+A question is raised where a line looks as if it could belong to a different speaker, or to nobody.
 """
 
 import re
@@ -39,11 +39,10 @@ _NARRATION = re.compile(
 
 
 class SpeechReader:
-    """Classifies each line of the discussion in imported minutes, from `start`, as a speaker, speech, a title and so
-    on.
+    """Classifies each line of the discussion in imported minutes as a speaker, speech, a title and so on.
 
-    `items` is the agenda as known so far. With `is_transcript`, the text has no summaries, no meeting papers, and only
-    the meeting's own agenda items.
+    The discussion begins at index `start`, and `items` is the agenda as known so far. With `is_transcript`, the reader
+    expects no meeting papers, no new agenda items, and no summaries after the first speaker.
     """
 
     def __init__(

@@ -39,9 +39,10 @@ def has_time(words: str) -> bool:
 
 
 def read_when(words: str, line: int, doubts: list[ImportIssue]) -> tuple[date | None, time | None, time | None]:
-    """Parse a meeting's (date, start time, end time) from text.
+    """Parse a meeting's (date, start time, end time) from text, and add any issues to `doubts`.
 
-    A part that cannot be parsed is None, and an issue is added to `doubts`.
+    A missing time is None. Both times are None if either is invalid or they are out of order, and all three values are
+    None if the date cannot be parsed.
     """
 
     def ask(question: str, weight: Severity) -> None:

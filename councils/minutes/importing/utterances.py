@@ -125,7 +125,7 @@ def _finished(said: list[ParsedUtterance], doubts: list[ImportIssue]) -> list[Pa
 def _joined(lines: list[str], *, first_indent: float) -> list[str]:
     """Join hard-wrapped lines into paragraphs.
 
-    A paragraph ends at a short line that ends a sentence, or at ―――.
+    A paragraph ends at a short line that ends a sentence, at ―――, or before a bullet point.
     """
     paragraphs: list[str] = []
     goes_on = False

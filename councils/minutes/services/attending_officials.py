@@ -21,8 +21,8 @@ def name_ward_speakers(
 ) -> None:
     """Save which officials (区側) attended a council meeting and who explained each agenda item.
 
-    Minutes that are not yet finalized are updated. `titles=None` leaves the attendees unchanged. `explainers` is keyed
-    by item id. Raises MemberNamed, ValidationError.
+    Minutes that are not yet finalized get the new attendees, unless that field was edited by hand. `titles=None` leaves
+    the attendees unchanged. `explainers` is keyed by item id. Raises MemberNamed, ValidationError.
     """
     meeting = locked_meeting(meeting, actor, ACTION)
     if titles is not None:

@@ -11,7 +11,10 @@ _ACTION = "refresh_minutes"
 
 
 def redraft_headings(minutes: Minutes, actor: Actor) -> None:
-    """Save the draft minutes' header fields as currently derived from the meeting. The caller must lock the minutes."""
+    """Save the draft minutes' header fields as currently derived from the meeting.
+
+    Fields that were entered by hand or imported are kept. The caller must lock the minutes.
+    """
     if headings := live_headings(minutes):
         minutes.store_as(actor, action=_ACTION, lock=minutes.lock + 1, **headings)
 
@@ -19,7 +22,7 @@ def redraft_headings(minutes: Minutes, actor: Actor) -> None:
 def redraft_lines(minutes: Minutes, actor: Actor) -> None:
     """Update the draft minutes' generated utterance rows, and the order of all rows, from the meeting's record.
 
-    The caller must lock the minutes.
+    Does nothing unless the minutes have `follows_record` set. The caller must lock the minutes.
     """
     if minutes.settled_on or not minutes.follows_record:
         return

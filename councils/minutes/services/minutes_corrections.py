@@ -33,7 +33,11 @@ def correct_minutes(minutes: Minutes, *, reason: str, actor: Actor) -> Minutes:
 def republish_minutes(
     minutes: Minutes, *, note: str, actor: Actor, particulars: IssueDetails = NO_ISSUE_DETAILS
 ) -> Minutes:
-    """Publish the finalized correction in place of the earlier minutes, with today's date and the public `note`."""
+    """Publish the finalized correction in place of the earlier minutes, with the public `note`.
+
+    The correction is dated today; the minutes keep their first publication date. Raises DomainError if nothing was
+    changed.
+    """
     minutes = locked_minutes(minutes, actor, "republish_minutes")
     if not editions.changes(_pending(minutes)):
         raise DomainError(
@@ -44,7 +48,10 @@ def republish_minutes(
 
 @transaction.atomic
 def abandon_minutes_correction(minutes: Minutes, *, reason: str, actor: Actor) -> Minutes:
-    """Abandon the correction, and restore the minutes' published text, dates and stored PDF. Raises ReasonRequired."""
+    """Abandon the correction, and restore the minutes' published text, dates and stored PDF.
+
+    Raises ReasonRequired, or DomainError if the minutes were taken offline.
+    """
     action = "abandon_minutes_correction"
     minutes = locked_minutes(minutes, actor, action)
     correction = _pending(minutes)

@@ -82,7 +82,10 @@ def _insert(minutes: Minutes, pasted: Sequence[Speech], actor: Actor) -> list[Ut
 
 
 def _place_for(speech: Speech, rows: Sequence[Utterance]) -> int:
-    """Return the index in `rows` at which to insert the speech: after its item's discussion, before the result."""
+    """Return the index in `rows` at which to insert the speech: after its item's discussion, before the result.
+
+    Speech without an agenda item goes last, or before the first item if it opens the meeting.
+    """
     of_items = [at for at, row in enumerate(rows) if row.item_id]
     if speech.item is None:
         return of_items[0] if speech.opens and of_items else len(rows)

@@ -83,9 +83,9 @@ class ConfirmMinutesImportView(ServiceFormView):
         return {"plan": self.plan, "original": original, "edited": self._asked_line("edit")}
 
     def form_valid(self, form: Any) -> HttpResponse:
-        """Run the import if the form changed nothing; otherwise store the new answers and redisplay the review page.
+        """Run the import if the user confirmed without changing anything, or else update the answers and redisplay.
 
-        This ensures that only what the page has shown is imported.
+        This ensures that only what the review page has shown is imported.
         """
         answers, steps = form.answers(), self.steps
         how, _, about = form.cleaned_data["then"].partition(":")

@@ -1,6 +1,4 @@
-"""The page of a meeting's minutes (会議要録): an editor until they are finalized, and the printable
-sheet afterwards.
-"""
+"""The page of a meeting's minutes (会議要録): an editor if the user may edit them, or else the printable sheet."""
 
 from functools import partial
 from typing import Any
@@ -61,7 +59,11 @@ def view_minutes(request: SignedInRequest, pk: int) -> HttpResponse:
 
 @require_POST
 def save_minutes(request: SignedInRequest, pk: int) -> HttpResponse:
-    """Save the minutes editor, then run the clicked button's action, such as move, request review or finalize."""
+    """Save the minutes editor, then run the clicked button's action, such as move, request review or finalize.
+
+    Requesting review and finalizing are skipped if saving produced a warning, and finalizing also if the page was
+    outdated.
+    """
     minutes = rules.find(MINUTES, request.user, "save_minutes", pk=pk)
     form = MinutesEditorForm(request.POST, minutes=minutes, page=request.GET.get("page"))
     if form.is_valid():

@@ -20,7 +20,8 @@ from nerima_core.history.write_context import Actor
 def draft_from_ruling(appeal: Appeal, actor: Actor) -> None:
     """Draft a disclosure request's new decision if the ruling on its appeal orders withheld parts disclosed.
 
-    Does nothing if the appeal already has a new decision. The request must be locked.
+    Drafts nothing if the appeal already has a new decision, or if staff still have something to choose or enter. The
+    request must be locked.
     """
     if disclosed_parts(appeal, RULED) and not appeal.new_kind:
         plan_decision(appeal, actor)

@@ -83,7 +83,8 @@ def _delivered(progress: RequestProgress) -> list[Execution]:
 def _rulings_before(progress: RequestProgress, row: Execution) -> list[Appeal]:
     """Return the appeals that had been ruled on by the day on which `row` disclosed documents to the requester.
 
-    A disclosure on the day of an appeal's filing counts as made before that appeal.
+    Only appeals against that disclosure's decision, or against inaction, count. A disclosure on the day of an appeal's
+    filing counts as made before that appeal.
     """
     appeals = [appeal for appeal in progress.appeals if appeal.outcome_id in (None, row.outcome_id)]
     ruled = [appeal for appeal in appeals if appeal.ruled_on and appeal.ruled_on <= row.executed_on]
@@ -97,7 +98,8 @@ def _finished(title: str, row: Execution) -> Step:
 def with_originals_in_handover(steps: list[Step]) -> list[Step]:
     """Return a request's steps with "attach the originals" reduced to links in the step that hands over the copies.
 
-    Originals are attached for redacting on screen, and copies that are redacted on paper need no such step.
+    If no handover step has a button, it is just dropped. Originals are attached for redacting on screen, and copies
+    that are redacted on paper need no such step.
     """
     present = next((step for step in steps if step.code in (StepCode.SEND, StepCode.EXECUTE) and step.button), None)
     copies = next((step for step in steps if step.code == StepCode.ORIGINALS), None)

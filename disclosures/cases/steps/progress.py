@@ -103,7 +103,8 @@ class RequestProgress:
     ) -> Step:
         """Return the step for drafting, issuing and sending the letter about `subject`.
 
-        It is done once the letter is sent or `told_on` is given. `paper_day` is the date that the letter must have.
+        It is done once the letter is sent, or if `told_on` is given and no issued letter is unsent or back undelivered.
+        `paper_day` is the date that the letter must have.
         """
         title = f"{title}（{organ_name(subject.organ)}）" if subject.is_one_of_several else title
         issued = self._letters(subject, PaperStatus.ISSUED)

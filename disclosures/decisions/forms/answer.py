@@ -255,7 +255,8 @@ class AnswerForm(TwoColumnForm):
     def clean(self) -> dict[str, Any]:
         """Validate the used document rows, and add them to the cleaned data as `found`, keyed by number.
 
-        Skipped for a draft.
+        Skipped for a draft, or if the answer on whether the data is held is invalid. `found` is empty if it is not
+        held.
         """
         given = self.cleaned_data
         if self.is_draft or "is_held" in self.errors:
@@ -362,7 +363,7 @@ class AnswerForm(TwoColumnForm):
 
     @property
     def uploads(self) -> list[Upload]:
-        """The uploaded files that passed their checks, even if another field is invalid."""
+        """The uploaded files of each file field that passed its checks, even if another field is invalid."""
         return self._cleaned_lists("originals")
 
     def arguments(self) -> dict[str, Any]:

@@ -143,7 +143,7 @@ def _follow_ruling(letter: Letter, appeal: Appeal, day: date | None, actor: Acto
 def _rule_with(letter: Letter, appeal: Appeal, day: date | None, actor: Actor, *, follows_approval: bool) -> None:
     """Finalize or redate the ruling as of `day`, or revert it to a draft if `day` is None; then update its letter.
 
-    The caller must have locked the draft letter.
+    The ruling is not reverted if a later step depends on it. The caller must have locked the draft letter.
     """
     appeal.case, words, person = letter.case, decrypt_letter(letter), person_of(letter.case)
     if letter.party:  # the party was loaded with its own Appeal instance, which must show the ruling too

@@ -64,7 +64,10 @@ def draft_letter(case: DisclosureRequest, *, about: str, paper_day: date, actor:
 
 
 def preview_letter(case: DisclosureRequest, about: str, person: Mapping[str, str], on: date) -> Letter:
-    """Return the letter that `draft_letter` would create on the date `on`, unsaved. Raises the same errors."""
+    """Return the letter that `draft_letter` would create on the date `on`, unsaved, ignoring any existing draft.
+
+    Raises NothingToNotify, DomainError, NoLayout or ValidationError.
+    """
     subject = _subject(case, about)
     if old := _undelivered_letter(case, subject):
         return _correction(

@@ -72,7 +72,11 @@ def issue_letter(
 
 
 def require_ready(letter: Letter, on: date, actor: Actor) -> None:
-    """Raise the error that `issue_letter` would raise for the draft on `on`, or on the letter's own date if later."""
+    """Raise the error that `issue_letter` would raise about the draft's content or date.
+
+    The check is for `on`, or the letter's own date if later. Its approval, and whether it identifies the requester to a
+    third party, are not checked.
+    """
     row, day = locked_draft(letter, actor, "issue_letter"), max(on, letter.paper_day)
     if row.follows_ruling and approval_bundles.is_drafted_ahead(row) and approval_bundles.bundle_of(row) == [row]:
         raise DomainError(approval_bundles.why_early(row))

@@ -151,7 +151,8 @@ def return_copy(document: Document, *, digest: str, reason: str, actor: User) ->
 def download_approved_copy(document: Document, *, actor: User) -> bytes:
     """Return the approved copy's PDF, and log the download.
 
-    Raises DomainError unless the copy is approved and the decision in force discloses the document.
+    Raises DomainError unless the copy is approved, up to date and free of unresolved problems, and the decision in
+    force discloses the document.
     """
     rules.require(actor, "download_approved_copy", document)
     draft = RedactionState(document)

@@ -67,8 +67,9 @@ def recheck_copies(
 ) -> list[Exposure]:
     """Send the approved copies that new redactions affect back for approval, and return what has already leaked.
 
-    The leaks are the newly withheld items that are visible in copies already handed over; the checkers are notified of
-    them. `words` are the newly withheld words, and `marked` the ids of the pages that got a new black box.
+    A copy that was already handed over is not sent back. The newly withheld items visible in it are the leaks, and the
+    checkers are notified of them. `words` are the newly withheld words, and `marked` the ids of the pages that got a
+    new black box.
     """
     exposures = []
     for copy in copies:

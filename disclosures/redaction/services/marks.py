@@ -195,9 +195,9 @@ def _require_part(edit: Edit, part: int | None) -> None:
 
 
 def _add_marks(edit: Edit, page: OriginalPage, contents: Sequence[Content], part: int | None) -> None:
-    """Add an accepted redaction mark to the page for each of `contents`, and accept the suggested marks under it.
+    """Add an accepted redaction mark to the page for each of `contents`. Duplicates are skipped.
 
-    Duplicates are skipped.
+    Suggested and rejected marks under it are accepted too.
     """
     _require_part(edit, part)
     if page.is_excluded:

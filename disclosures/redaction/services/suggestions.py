@@ -96,7 +96,10 @@ def _store_texts(document: Document, texts: dict[int, PageText], found: Sequence
 
 
 def _suggest(document: Document, texts: dict[int, PageText], found: Sequence[Suggestion]) -> None:
-    """Save each suggested place to black out as a Mark, unless an existing Mark covers it, so it is reviewed once."""
+    """Save each suggested place to black out as a Mark, unless an earlier suggestion or marked word covers it.
+
+    Each place is thus reviewed once.
+    """
     case, order = document.case, list(texts)
     pages = pages_of(document).in_bulk(order)
     there: dict[int, list[Content]] = {pk: [] for pk in pages}
@@ -123,7 +126,10 @@ def _suggest(document: Document, texts: dict[int, PageText], found: Sequence[Sug
 
 
 def _repeat_decisions(document: Document, marks: Sequence[Mark]) -> None:
-    """Accept or reject each new redaction suggestion whose text was decided the same way throughout the request."""
+    """Accept or reject each new redaction suggestion whose text was decided the same way throughout the request.
+
+    It is accepted only if this document has the same withheld part (不開示部分).
+    """
     rows = marks_in(document.case).filter(words_key__in={mark.words_key for mark in marks}).order_by()
     parts = same_parts(document, document.case.documents.all())
     decided = defaultdict(set)

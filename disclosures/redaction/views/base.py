@@ -14,7 +14,8 @@ from nerima_core.organization import rules
 def find_document(request: Any, action: str, pk: int) -> Document:
     """Return the document with this id, checking that the user may do `action` on it.
 
-    Raises Http404 if it is not visible to the user, NotPermitted, or CaseKeyErased if the request was erased.
+    On a POST, a refusal due to the request's state is left to the service. Raises Http404 if the document is not
+    visible to the user, NotPermitted, or CaseKeyErased if the request was erased.
     """
     rows = Document.objects.standing().select_related("case__key", "outcome", "referral")
     document: Document = find_open(request, rows, action, pk)

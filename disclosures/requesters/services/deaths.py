@@ -20,7 +20,8 @@ from nerima_core.history.write_context import Actor
 def record_death(case: DisclosureRequest, *, death_known_on: date, on: date, actor: Actor) -> DisclosureRequest:
     """Record the data subject's death (本人の死亡), which ends the undecided part of the request.
 
-    A decision whose notice is still a draft is removed too. Raises DomainError or WrongDay.
+    A decision whose notice is still a draft is removed too, unless a sent letter or a later step depends on it. Raises
+    DomainError or WrongDay.
     """
     case = locked(case, actor, "record_death")
     if case.lapsed_on is not None:

@@ -88,7 +88,7 @@ def _by_itself(part: str, level: NameMatchLevel) -> str:
 
 
 def _names(person: Mapping[str, str]) -> Iterator[list[str]]:
-    """Yield each of the person's names as a list of its normalized parts."""
+    """Yield the person's names as lists of normalized parts, skipping one-character names and placeholders."""
     for column in NAMES:
         parts = [key for part in re.split(r"[\s・･,，、]", person.get(column, "")) if (key := key_of(part))]
         if len(whole := "".join(parts)) >= _SHORTEST_NAME and whole not in _NO_NAMES:

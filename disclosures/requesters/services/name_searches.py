@@ -14,10 +14,11 @@ _NAMES = ("name", "kana", "principal_name")
 
 
 def find_requests(*, name: str, actor: User) -> list[DisclosureRequest]:
-    """Return the requests whose requester or represented person has exactly this name, newest first.
+    """Return the unerased requests whose requester or represented person has this full name, newest first.
 
-    Names are decrypted one by one in memory, because an index would outlive their erasure. The search is logged, and so
-    is an access to each request found.
+    Spaces and character variants are ignored, and the requester's kana reading matches too. Names are decrypted one by
+    one in memory, because an index would outlive their erasure. The search is logged, and so is an access to each
+    request found.
     """
     rules.require_action(actor, ACTION)
     if not (wanted := key_of(name)):

@@ -108,7 +108,7 @@ class LayoutForm(StepForm):
         return self.items.changed(layout, removed, added)
 
     def clean(self) -> None:
-        """Validate the edited layout, and attach each error to the field that caused it."""
+        """Validate the edited layout, and attach each error to the field that caused it, or else to the form."""
         layout = self.typed()
         names = {path: name for name, path in self.paths.items()} | dict(self._added_paths(layout))
         for row in self._filled_rows():

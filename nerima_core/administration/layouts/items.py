@@ -29,7 +29,8 @@ class EditableItems:
     def removable(self, layout: Layout) -> list[str]:
         """Return the keys of the layout's items that the office may remove.
 
-        A letter's sections that the law or the program needs cannot be removed.
+        Any question of a checklist may be removed. In a built-in letter only the sections that the office added may,
+        and in a custom letter all but the contact details.
         """
         if self.name == "items":
             return layout_parts.keys_of(self.of(layout))

@@ -25,8 +25,8 @@ def edit_layout(
 ) -> SheetLayout:
     """Save `texts` as the layout's wording from `valid_from` to the end of this version's period, and adopt the layout.
 
-    If `valid_from` is the version's own first day, the version is overwritten; a later day starts a new version. Raises
-    StaleEdit, ValidationError.
+    If `valid_from` is the version's own first day, the version is overwritten; a later day starts a new version. If the
+    texts are unchanged, the layout is only adopted. Raises StaleEdit, ValidationError.
     """
     rules.require_action(actor, "edit_layout")
     versions = _locked_versions(layout.code)
@@ -104,7 +104,8 @@ def create_own_letter(*, texts: Layout, valid_from: date, reason: str = "", acto
 def end_own_letter(layout: SheetLayout, *, actor: Actor, on: date) -> SheetLayout:
     """End the use of a custom letter (独自の通知書) after the day `on`, or after its first day if that is later.
 
-    Letters dated up to that day still find their layout. Raises DomainError for a built-in layout.
+    Letters dated up to that day still find their layout. An end date that is already set is kept. Raises DomainError
+    for a built-in layout.
     """
     rules.require_action(actor, "end_own_letter")
     last = _locked_versions(layout.code)[-1]

@@ -1,4 +1,4 @@
-"""Generates a Django admin from the declaration of each master table that has no admin of its own."""
+"""Generates Django admins from the declarations of master tables that have no admin of their own."""
 
 from typing import Any, cast
 
@@ -35,7 +35,7 @@ class MasterAdmin(ReferenceAdmin):
 def register_masters() -> None:
     """Register an admin for each master table that lacks one, and link every master's admin to its declaration.
 
-    Call this after the apps have registered their own admins.
+    The models in `_LEFT_OUT` get no admin. Call this after the apps have registered their own admins.
     """
     for one in all_masters().values():
         if one.model._meta.model_name not in _LEFT_OUT and not admin.site.is_registered(one.model):

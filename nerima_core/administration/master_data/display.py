@@ -25,7 +25,10 @@ _YES_OR_NO = {True: "はい", False: "いいえ"}
 
 
 def index_for(user: User) -> list[tuple[str, list[tuple[Master, bool]]]]:
-    """Return the master data index as `[(heading, [(master, has_rows), ...]), ...]`, using one query."""
+    """Return the master data index as `[(heading, [(master, has_rows), ...]), ...]`, using one query.
+
+    The masters of features that are switched off are left out.
+    """
     masters = [master for master in all_masters().values() if master.is_on]
     asked = {f"has_{number}": Exists(master.model.objects.all()) for number, master in enumerate(masters)}
     found = list(zip(masters, User.objects.filter(pk=user.pk).annotate(**asked).values_list(*asked).get(), strict=True))
@@ -36,7 +39,8 @@ def index_for(user: User) -> list[tuple[str, list[tuple[Master, bool]]]]:
 def occasions_for(user: User) -> list[tuple[Occasion, Master, str]]:
     """Return (event, master table, form URL) for each event that calls for a settings change, such as a new mayor.
 
-    They are in display order. The URL is empty if the user may not edit that table.
+    They are in display order, without those of features that are switched off. The URL is empty if the user may not
+    edit that table.
     """
     found = []
     for master in all_masters().values():
@@ -69,7 +73,10 @@ def row_url(route: str, master: Master, row: Any) -> str:
 
 
 def columns_of(master: Master, today: date, *, may_edit: bool) -> list[Column]:
-    """Return the columns of the master's list: the declared ones, the period, and the action links if `may_edit`."""
+    """Return the columns of the master's list: the declared ones, any period and its state, and the filter fields.
+
+    If `may_edit`, a column of action links comes last.
+    """
     first, *rest = (_column(master, one) if isinstance(one, str) else one for one in master.columns)
     columns = [replace(first, link=lambda row: row_url("view_master", master, row), css=""), *rest]
     if master.has_period:

@@ -127,8 +127,9 @@ class MovesForm(StepForm):
         return rows
 
     def _show(self, rows: list[Row]) -> None:
-        """Write `rows` into the form's bound data and clear the pasted text, so that a resubmission adds
-        nothing twice.
+        """Write `rows` into the form's bound data, so that a resubmission adds nothing twice.
+
+        The pasted text is cleared, unless it has an error.
         """
         sent: Any = self.data
         self.data = sent = sent.copy()

@@ -52,7 +52,10 @@ class LineReader:
         return bool(number or name) and not self._candidates(number, name) and number not in self.listed
 
     def read(self, rows: Sequence[Row], *, skips_unknown: bool = False) -> list[StaffMoveLine]:
-        """Return a StaffMoveLine for each valid row, and add an error to `faults` for each invalid one."""
+        """Return a StaffMoveLine for each valid row, and add an error to `faults` for each invalid one.
+
+        With `skips_unknown`, rows that name an unregistered person are skipped without an error.
+        """
         lines = []
         for place, row in enumerate(rows, start=1):
             if skips_unknown and self.is_unknown(row):

@@ -106,7 +106,11 @@ class ViewImportView(ListView):
         return self.run.found.all()
 
     def paginate(self, rows: Any) -> ListPage:
-        """Paginate the entries to import. If the URL names a spreadsheet row but no page, show that row's page."""
+        """Paginate the entries to import.
+
+        If the URL names a spreadsheet row but no page or outcome filter, show the page for the part of the spreadsheet
+        that has that row.
+        """
         if "row" in self.request.GET and not self.request.GET.keys() & {"page", "outcome"} and self.part_at is not None:
             self.request.GET = QueryDict(
                 query_string_with(self.request.GET, page=self.report["parts"][self.part_at][2])[1:]
@@ -198,9 +202,7 @@ class ViewImportView(ListView):
         return link and self.url(page=QueryDict(link.removeprefix("?"))["page"], sheet="", row="", range="")
 
     def _linked(self, question: dict[str, Any]) -> dict[str, Any]:
-        """Return the question with the URLs of its cells, a URL for correcting the first cell, and its
-        answer options.
-        """
+        """Return the question with its cells' URLs and, where they apply, a correction URL and answer options."""
 
         def url(place: dict[str, Any], **more: object) -> str:
             where = {name: place[name] or "" for name in ("row", "range", "page")}

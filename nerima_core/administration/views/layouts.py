@@ -101,12 +101,17 @@ class LayoutListView(ListView):
         return [row for row in rows if row.state == state]
 
     def page_context(self, page: Any) -> dict[str, Any]:
-        """Add the number of document templates (様式) whose default wording the office has not accepted yet."""
+        """Add the number of valid document templates (様式) in use whose default wording the office has
+        not accepted.
+        """
         return {"defaults": self.counts["state", "default"]}
 
 
 class _LayoutView(ServiceView):
-    """The base view for the layout whose code is in the URL. It uses the version in `?version=`, else today's."""
+    """The base view for the layout whose code is in the URL.
+
+    It uses the version in `?version=`, else today's, else the next one to begin, else the last one.
+    """
 
     list_page = ("様式", "layout_list")
     success_url: Any = "layout_list"

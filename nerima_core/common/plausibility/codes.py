@@ -34,7 +34,7 @@ def conversion_warning(code: str) -> str:
 
 
 def is_converted(stored: str, text: str) -> bool:
-    """Return whether `text` is the result of a spreadsheet converting the code `stored` to a number or date."""
+    """Return whether `text` looks like the result of a spreadsheet converting the code `stored` to a number or date."""
     stored = unicodedata.normalize("NFKC", stored)
     if _HYPHENATED.fullmatch(stored):
         return bool(_DATE.fullmatch(text) and not _DATE.fullmatch(stored)) or _is_serial_of(stored, text)
@@ -64,7 +64,7 @@ class KnownCodes:
             self._width = min(map(len, numeric))
 
     def twin(self, code: str) -> str:
-        """Return the known code that equals `code` apart from leading zeros, or ""."""
+        """Return the known all-digit code that equals `code` apart from leading zeros, or ""."""
         return self._by_value.get(code.lstrip("0"), "")
 
     def doubt(self, code: str) -> str:

@@ -106,9 +106,10 @@ _WARNING_PATTERNS = (
 
 
 def normalised(text: str, kind: ValueKind) -> str:
-    """Return the value without footnote marks and invisible characters, and with CJK radicals replaced by kanji.
+    """Return the value without footnote marks and common invisible characters, and with CJK radicals as kanji.
 
-    Free text (TEXT) loses only superscript marks. Any value keeps its marks if a later line of it explains them.
+    Free text (TEXT) loses only superscript marks. A value keeps its marks if a later line of it explains them, except
+    for circled or subscript digits that end a count or date.
     """
     if not _UNUSUAL.search(text):
         return text

@@ -31,7 +31,8 @@ class NearDuplicateIndex:
     def add(self, name: str, *, with_slips: bool = True) -> None:
         """Add a name to the index.
 
-        With `with_slips`, it also matches a name with one character added, removed, changed or swapped.
+        With `with_slips`, it also matches a name with one character added, removed, changed or swapped. That does not
+        apply to very short or very long names, or to characters that tell names apart, such as digits.
         """
         key = self.bare(name)
         for shape in _shapes(key):

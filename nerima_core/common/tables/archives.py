@@ -58,7 +58,8 @@ def has_too_many_parts(content: bytes) -> bool:
 class Package:
     """An open Office ZIP archive whose XML parts are read within a budget.
 
-    Its methods raise OverBudget, KeyError for a missing part, and SyntaxError for invalid XML.
+    Its methods raise OverBudget, KeyError for a missing part, SyntaxError for invalid XML, TableError if the parts
+    expand too much, and BadZipFile for an unsupported compression method.
     """
 
     def __init__(self, archive: zipfile.ZipFile, packed: int, budget: Budget, cost: int) -> None:

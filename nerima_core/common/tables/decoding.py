@@ -53,7 +53,10 @@ class Decoded:
 
 
 def decode(content: bytes) -> Decoded:
-    """Decode UTF-8, CP932, EUC-JP, or UTF-16 with a byte order mark. Raises TableError for anything else."""
+    """Decode UTF-8, CP932, EUC-JP, or UTF-16 with a byte order mark.
+
+    Raises TableError for anything else, for a text with a NUL character, and for EUC-JP with vendor characters (①).
+    """
     _refuse_other_kinds(content)
     result = _convert(content)
     text = result.unicode_markup or ""

@@ -240,7 +240,7 @@ class _Reader:
 def _styled(value: str | _Rich, style: excel_styles.Style) -> str | _Rich:
     if isinstance(value, str):
         return number_formats.shown_text(symbols.to_unicode(value, style.symbol_font), style.number_format)
-    # The cell's font applies only to the first run; the other runs have their own.
+    # Apply the cell's font only to the first character: it belongs to the first run, and the others have their own.
     text, *left = (
         number_formats.shown_text(symbols.to_unicode(one[:1], style.symbol_font) + one[1:], style.number_format)
         for one in (value.text, *value.left)

@@ -25,7 +25,7 @@ def read(
 ) -> tuple[list[Control], list[NonCellContent]]:
     """Return the form controls and other floating content of the worksheet in the part `sheet`.
 
-    `widths` are its column widths in pixels.
+    Hidden controls and shapes are left out. `widths` are the worksheet's column widths in pixels.
     """
     controls: list[Control] = []
     asides: list[NonCellContent] = []
@@ -47,7 +47,7 @@ def read(
 
 
 def _controls(vml: str, widths: Mapping[int, float]) -> Iterator[Control | NonCellContent]:
-    """Yield the form controls in a VML drawing.
+    """Yield the visible checkboxes and radio buttons of a VML drawing, and its labels and unread controls.
 
     It uses regular expressions, because Excel's VML is not well-formed XML.
     """

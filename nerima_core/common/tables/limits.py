@@ -1,4 +1,4 @@
-"""All size limits for imported tables. No real table of a ward comes close to them."""
+"""The main size limits for imported tables. No real table of a ward comes close to them."""
 
 from nerima_core.common.tables.datatypes import TableError
 

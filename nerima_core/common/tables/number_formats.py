@@ -225,14 +225,18 @@ def _clock(value: float, section: _Section) -> str:
 
 
 def whole_day(moment: datetime, lead: str = "", trail: str = "") -> str:
-    """Return the date in ISO form, with the words that its format puts around it, such as 「自」, 「～」
-    or 「現在」.
+    """Return the date, and its time if any, in ISO form with the words that its format puts around it.
+
+    Examples of such words are 「自」, 「～」 and 「現在」.
     """
     return (_DATE_WORDS.sub("", lead) + moment_text(moment) + _DATE_WORDS.sub("", trail)).strip()
 
 
 def _partial_date_text(moment: datetime, section: _Section) -> str:
-    """Format a date whose number format shows only a year, fiscal year or month. Add the era if the format omits it."""
+    """Format a date whose number format shows only a year, fiscal year or month.
+
+    A year of the Japanese era gets the era's name if the format omits it.
+    """
     era = era_of(moment.date())
     year, literals = era.year_of(moment.year), "".join(text for _, text in section.parts)
     unsaid = "" if "g" in section.codes or re.search("[令平昭RHS]", literals) else era.name

@@ -77,9 +77,10 @@ def read(name: str, content: bytes, budget: Budget | None = None) -> Book:
 
 
 def _records(content: bytes) -> bytes:
-    """Extract the workbook stream from its OLE container, with a limit on the sectors read.
+    """Extract the workbook stream from its OLE container, with a limit on the short sectors read.
 
-    Given the container itself, xlrd would follow a loop in the chain of short sectors forever.
+    Given the container itself, xlrd would follow a loop in the chain of short sectors forever. Content that has no
+    container is returned unchanged.
     """
     if not content.startswith(archives.OLE):
         return content

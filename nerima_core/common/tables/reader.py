@@ -50,8 +50,8 @@ def is_quick_to_read(files: Iterable[tuple[str, bytes]]) -> bool:
 def read_book(filename: str, content: bytes, budget: Budget | None = None) -> Book:
     """Read the sheets of a CSV, .xlsx, .xls or .ods file, or the tables of a .docx file.
 
-    The format of an .xls file is detected from its content, which is often text or HTML. The files of one upload share
-    a `budget`.
+    An export's sheet of filters (CONDITIONS_SHEET) is left out unless it is the only sheet. The format of an .xls file
+    is detected from its content, which is often text or HTML. The files of one upload share a `budget`.
 
     Raises TableError, with a Japanese message, for any other file and for one that exceeds `common.tables.limits`.
     """

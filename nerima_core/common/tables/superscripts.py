@@ -14,7 +14,7 @@ def to_plain_text(runs: Sequence[tuple[str, str]]) -> tuple[list[str], str]:
     """Return the plain text of each run, and any superscript or subscript text whose meaning was not recognized.
 
     Each run is (text, level), where the level is UP, DOWN or anything else for normal text. 850 with a superscript 1
-    becomes 850¹. Unrecognized text is kept, in brackets.
+    becomes 850¹. Unrecognized text is kept, in brackets. If all the text is on one level, it is returned unchanged.
     """
     texts, unread = [text for text, _ in runs], ""
     levels = [level if level in (UP, DOWN) else "" for _, level in runs]

@@ -16,7 +16,7 @@ _NODE_COST = 4  # budget cost of one XML node; a node of an Excel file costs 1
 
 
 def read(name: str, content: bytes, budget: Budget | None = None) -> Book:
-    """Read each table of a .docx file as a sheet.
+    """Read each non-empty table of a .docx file as a sheet. A nested table becomes text in its outer cell.
 
     Raises TableError if the file is not a valid .docx, is too large, or has no table.
     """

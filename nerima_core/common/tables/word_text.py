@@ -84,7 +84,7 @@ def read_blocks(content: bytes, budget: Budget, *, cost: int = 1) -> Iterator[Bl
     """Yield the blocks of a .docx file's body, and then its unreferenced notes, headers and footers.
 
     `cost` is the budget cost of one XML node. Each cell, paragraph and run also spends one of the budget's elements.
-    Raises TableError with the message BROKEN, or its subclass OverBudget.
+    Raises TableError if the file is too large (usually as OverBudget), and with the message BROKEN if it is damaged.
     """
     try:
         with archives.opened(content, "_rels/.rels", BROKEN, budget, cost=cost) as package:

@@ -46,9 +46,9 @@ def csv_bytes(columns: Sequence[str], rows: Iterable[Sequence[str]], encoding: s
 
 
 def write_csv(file: BinaryIO, columns: Sequence[str], rows: Iterable[Sequence[str]]) -> int:
-    """Stream the table to `file` as UTF-8 CSV with a BOM, with formulas escaped, and return the number of data rows.
+    """Stream the table to `file` as UTF-8 CSV with a BOM, close `file`, and return the number of data rows.
 
-    The format is that of `csv_bytes`, but the table may be of any length.
+    The format is that of `csv_bytes`, with formulas escaped, but the table may be of any length.
     """
     count = 0
     with io.TextIOWrapper(file, "utf-8-sig", newline="") as text:

@@ -49,11 +49,11 @@ _OVERDUE = 60  # a deadline that is being entered may be up to this many days in
 
 
 class DateDirection(StrEnum):
-    """Where a field's date is expected to lie relative to today: past, future or either. Today always qualifies."""
+    """Where a field's date is expected to lie relative to today, such as in the past. Today always qualifies."""
 
     PAST = "past"
     FUTURE = "future"
-    DUE = "due"  # in the future, or overdue by a few weeks
+    DUE = "due"  # in the future, or overdue by up to `_OVERDUE` days
     EITHER = "either"
 
 
@@ -86,7 +86,8 @@ class Around(NamedTuple):
 def strip_time_and_remarks(text: str) -> Read[str]:
     """Strip times of day and remarks from a date or period text, and return them as `unused`.
 
-    「R3.4.1 10:30（予定）」 gives R3.4.1.
+    「R3.4.1 10:30（予定）」 gives R3.4.1. The time 0:00 is dropped without being reported. The text stays whole if it
+    is longer than LONGEST, or if no number would be left.
     """
     unused: list[str] = []
 

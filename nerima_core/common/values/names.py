@@ -74,7 +74,10 @@ def read_party(text: str) -> Read[Party]:
 
 
 def without_contact(text: str) -> Read[str]:
-    """Remove telephone numbers and email addresses from a name, and return them as `unused`."""
+    """Remove telephone numbers and email addresses from a name, and return them as `unused`.
+
+    The text is returned unchanged if it is longer than LONGEST, or if no name would be left.
+    """
     details = _CONTACT.findall(text) if len(text) <= LONGEST else []
     name = _CONTACT.sub("", text).strip(" \u3000\n、，,/／") if details else ""
     return Read(name, join_unused(*details)) if name else Read(text)
@@ -98,7 +101,8 @@ def party_name_warning(text: str) -> str:
 def _parts(text: str) -> dict[str, list[str]]:
     """Split a cell that names an organization, and group the pieces under "name", "address", "other" and "rest".
 
-    "other" has representatives and numbers. "rest" has unrecognized lines that follow a name and its address.
+    "other" has representatives and numbers. "rest" has unrecognized lines that follow a name and its address. All four
+    are empty if the text is longer than LONGEST or has no separator.
     """
     parts: dict[str, list[str]] = {"name": [], "address": [], "other": [], "rest": []}
     if len(text) > LONGEST or not re.search(r"[\s（(〒、:：】〕］]", text):

@@ -119,8 +119,8 @@ def read_ticks(text: str) -> Read[list[str]] | None:
 def without_unticked(text: str) -> str:
     """Remove the unticked options and the checkbox signs from free text, keeping captions and line breaks.
 
-    If nothing is ticked and there is at most one box per line, the text is returned unchanged, because the boxes may be
-    bullets.
+    A text without an unticked box is returned unchanged. So is one with nothing ticked, unless it starts with a box and
+    has more boxes than lines, because the boxes may be bullets.
     """
     boxes = normalize_checkboxes(text)
     if "□" not in boxes or ("■" not in boxes and not (boxes[0] == "□" and boxes.count("□") > boxes.count("\n") + 1)):

@@ -113,8 +113,9 @@ def cancel_dispatch(
 ) -> Dispatch:
     """Cancel (取消し) an issued document. It and its PDF are kept, but no longer count as a notification.
 
-    A document that it had replaced is in force again. `is_false_entry` means that the recorded sending never happened,
-    and revokes it first. Raises WrongStage, ReasonRequired, and any error from the kind's hooks.
+    Its draft corrections are dropped. A document that it had replaced is in force again, unless that was an earlier
+    issue of the same row. `is_false_entry` means that the recorded sending never happened, and revokes it first. Raises
+    WrongStage, ReasonRequired, and any error from the kind's hooks.
     """
     if is_false_entry:
         revoke_sending(dispatch, reason=reason, on=on, actor=actor)

@@ -132,7 +132,9 @@ class ApprovalState:
 
     @property
     def may_issue(self) -> bool:
-        """Whether the draft can be issued now: it lacks no approval, or the approval can be recorded or given later."""
+        """Whether approval is no obstacle to issuing the draft: none is missing, or it can be recorded
+        or given later.
+        """
         return not self.is_missing or self.may_record or self.may_go_first
 
 
@@ -352,7 +354,10 @@ def _notify_drafter(dispatch: Dispatch, words: str, url: str = "") -> None:
 
 @transaction.atomic
 def withdraw_dispatch(dispatch: Dispatch, *, actor: Actor) -> Dispatch:
-    """Withdraw a draft's approval request (決裁依頼の取下げ), so that it is a plain draft again. Raises WrongStage."""
+    """Withdraw a draft's approval request (決裁依頼の取下げ) or approval, so that it is a plain draft again.
+
+    A pending request is withdrawn for the documents submitted with it too. Raises WrongStage.
+    """
     dispatch, row = lock_dispatch(dispatch, actor, "withdraw_dispatch")
     if dispatch.status != Status.DRAFT:
         raise WrongStage("下書きではないため、決裁依頼は取り下げられません。")

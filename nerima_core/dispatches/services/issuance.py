@@ -28,10 +28,10 @@ from nerima_core.organization import rules
 class IssueDetails:
     """The sending and approval details that are entered on the issue page.
 
-    Without `sent_on`, the document is dated today and no sending is recorded.
+    Without `sent_on`, the document is issued today and stays unsent, except that a published one counts as sent.
     """
 
-    sent_on: date | None = None  # for a document that was already sent; also becomes its date
+    sent_on: date | None = None  # for a document that was already sent; also becomes its issue date
     way: str = ""
     approved_on: date | None = None
     approver: str = ""
@@ -65,8 +65,10 @@ def issue(
 ) -> Iterator[Dispatch]:
     """Wrap the code with which a service, inside its transaction, saves its locked `row` as issued.
 
-    On entry, the document's facts and approval are checked and its date is set; the service takes `issued_on` from the
-    yielded Dispatch. On exit, the document is added to the register, and any sending takes effect.
+    On entry, the document's facts and approval are checked, and it is dated if its kind is dated at issue; the service
+    takes `issued_on` from the yielded Dispatch. On exit, the Dispatch is saved and any sending takes effect, except for
+    a published document that has neither an approval nor a saved Dispatch.
+
     Raises FactsChanged, NotApproved, ValidationError, and any error from the kind's `on_sending_changed`.
     """
     standing = ApprovalState.of(kinds.get(kind), row, options or {})
@@ -105,7 +107,7 @@ def issue(
 
 
 def _require_possible_day(standing: ApprovalState, day: date, on: date) -> None:
-    """Raise ValidationError if the sending date `day` is too early for the document, or is in the future."""
+    """Raise ValidationError if the sending date `day` is in the future, or is past and too early for the document."""
     if day == on:
         return
     if day > on:

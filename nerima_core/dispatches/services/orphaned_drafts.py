@@ -46,7 +46,7 @@ def drop_all() -> None:
 
 
 def drop_corrections(cancelled: Iterable[Dispatch]) -> None:
-    """Drop the drafts that would correct or resend the `cancelled` documents."""
+    """Drop the drafts that would correct or resend the `cancelled` documents, except those of erased cases."""
     for one in Dispatch.objects.filter(status=Status.DRAFT, replaces__in=cancelled, key__erased_at=None):
         drop_orphan(kinds.of(one), one.row)
 

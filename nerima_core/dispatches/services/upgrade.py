@@ -53,7 +53,10 @@ def ask_for_policy() -> None:
 
 @transaction.atomic
 def register_issued() -> None:
-    """Add each missing document to the register of issued documents (`Dispatch`), as sent on its issue date."""
+    """Add the missing issued documents to their register (`Dispatch`), each as sent on its issue date.
+
+    Kinds that are published, and not sent, are skipped.
+    """
     with municipality.cache_scope(reads_on_demand=True):
         for kind in kinds.every():
             listed = Dispatch.objects.filter(kind=kind.code, status__in=ISSUED_STATUSES).values("row")

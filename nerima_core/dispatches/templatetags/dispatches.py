@@ -156,6 +156,9 @@ def variant_warning(fragment: str) -> str:
 
 @register.filter
 def title_for(dispatch: Dispatch, user: Any) -> str:
-    """Return the document's title, or only its kind's label if it is about a case that the user may not see."""
+    """Return the document's title, or only its kind's label if the user may not see that title.
+
+    The titles of the office's documents (approval group OFFICE) need the permission `view_request_outcome`.
+    """
     kind = kinds.of(dispatch)
     return dispatch.title if rules.may(user, "view_request_outcome") or kind.desk != OFFICE else kind.label

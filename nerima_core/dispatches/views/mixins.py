@@ -115,7 +115,10 @@ class IssueMixin(ServiceFormView):
 
     @property
     def is_dated_today(self) -> bool:
-        """Whether the document gets today's date when issued. An attached PDF, for example, keeps its own date."""
+        """Whether nothing keeps the document from getting today's date when issued.
+
+        It is False only if the kind is dated at issue but this draft keeps its own date, as an attached PDF does.
+        """
         kind = self.standing.kind
         return not kind.is_dated_at_issue or kind.may_change_date(self.object)
 

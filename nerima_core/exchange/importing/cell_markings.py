@@ -206,7 +206,7 @@ class Layout:
     def omitted(self) -> list[Omitted]:
         """Return the excluded content, in row order: one item per whole row, and one for each other excluded range.
 
-        An excluded sheet gives a single item.
+        An excluded sheet gives a single item. Excluded serial numbers (連番) are not listed.
         """
         if self.why:
             return [Omitted(RowLocation(self.name, 0), self.why, summary(self.rows[0]))]

@@ -258,7 +258,8 @@ class EntryReader:
     def _skip_excluded_row(self, raw: SheetRow) -> None:
         """Skip a spreadsheet row that is excluded from the import, but remember what later rows need from it.
 
-        That is the department that it names, and any values that fill blank cells below it.
+        That is the department that it names, and any values that fill blank cells below it. A title, total, blank or
+        example row passes no such values down.
         """
         self.band = self.area.bands.get(raw.number, self.band)
         if self.carries and (cells := filled_positions(raw)):
@@ -390,7 +391,7 @@ class EntryReader:
         """Add a question for the user if two cells of an imported sheet are being joined into one name.
 
         This applies only to a sheet laid out as a form for one record (単票), where the cell beside a name may contain
-        anything.
+        anything. Nothing is asked if the second cell looks like an address or the end of a period.
         """
         is_name = source.target and isinstance(self.headings.columns[source.target].widget, Name)
         if self.area.is_form and is_name and not SECOND_LINE.match(second):

@@ -124,7 +124,10 @@ class AnswerForm(ProjectForm):
         self.added: dict[str, Any] = {}
 
     def clean(self) -> None:
-        """Check that the answer is one that the question offers, and store the resulting option changes in `added`."""
+        """Check that the answer suits the question, and store the resulting option changes in `added`.
+
+        The answer `COLUMNS` is always accepted. It excludes all the columns asked about, except the sensitive ones.
+        """
         asked = self.questions.get(self.cleaned_data.get("question"), {})
         answer, choice = self.cleaned_data.get("answer"), self.cleaned_data.get("choice", "")
         if answer == ACCEPT and answer in asked.get("answers", ()):

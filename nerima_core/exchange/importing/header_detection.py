@@ -26,7 +26,8 @@ class Header(NamedTuple):
 def find_header(rows: Sequence[SheetRow], headings: Headings, told: int | None = None) -> Header:
     """Return the header rows that match the most register columns, or the first row with the most cells if none match.
 
-    `told` is the row number at which the user says that the header begins; None searches for it.
+    `told` is the row number at which the user says that the header begins; None searches the first `FIRST_ROWS` rows.
+    The header is empty if there is no such row.
     """
     starts = [at for at, row in enumerate(rows) if row.number >= told][:1] if told else range(len(rows[:FIRST_ROWS]))
     if not starts:
@@ -53,7 +54,8 @@ def is_merged_with_above(row: SheetRow) -> bool:
 def _is_subheading(upper: SheetRow, lower: SheetRow) -> bool:
     """Return whether `lower` can be the second row of a header whose first row is `upper`.
 
-    A subheading row is merged with the row above or fills one of its gaps. A data row does neither.
+    `upper` must have at least two filled cells, and `lower` must be merged with it or fill one of its gaps. A data row
+    does neither.
     """
     above = filled_positions(upper)
     return len(above) > 1 and (is_merged_with_above(lower) or bool(set(filled_positions(lower)) - set(above)))

@@ -53,7 +53,8 @@ UNDECODABLE = "全体"  # the location reported for a file that cannot be decode
 def place_in_file(register: Register, name: str, content: bytes, budget: Budget | None = None) -> str:
     """Return the location of the first password or similar secret in an uploaded file, or "" if none is found.
 
-    If a CSV is malformed or exceeds `budget`, only its beginning is examined.
+    If a CSV is malformed or exceeds `budget`, only its beginning is examined. An unreadable ZIP or OLE file (Excel,
+    Word) gives "", and text that cannot be decoded gives `UNDECODABLE`.
     """
     try:
         book = read_as_seen(name, content, budget)
@@ -159,7 +160,10 @@ def _register_columns(cells: dict[int, str], headings: Headings) -> set[int]:
 
 
 def _has_labelled_secret(cells: dict[int, str], labels: set[int]) -> bool:
-    """Return whether a secret directly follows its label in the row, as in a single-record form (単票)."""
+    """Return whether a secret directly follows its label within the row's first four filled cells.
+
+    That is the layout of a single-record form (単票).
+    """
     return any(left in labels and _is_secret(cells[right]) for left, right in list(pairwise(cells))[:3])
 
 

@@ -25,7 +25,10 @@ MOST_ANSWERS = 500
 
 
 def recall(register: Register, books: Sequence[Book], options: Options) -> tuple[str, Options]:
-    """Return a hash of the imported files' headings, and `options` merged over the settings saved for such files."""
+    """Return a hash of the imported files' headings, and `options` merged over the settings saved for such files.
+
+    If `options.is_complete`, the saved settings are not used.
+    """
     key = _marked_signature(books, options.operations) or _detected_signature(
         books, Headings(register.resource().columns, {})
     )

@@ -18,10 +18,10 @@ LIKELY_LIST = Question("", LIST.message, topic=TOPIC)
 
 
 def shape_question(rows: Sequence[SheetRow], header: Header, headings: Headings) -> Question | None:
-    """Return a question, with a guess, on whether the sheet is a list or a single-record form (単票); None if it is
-    clear.
+    """Return a question, with a guess, on whether the sheet is a list or a single-record form (単票).
 
-    It is unclear when the cell beside each known heading could be that heading's value.
+    Return None if the shape is clear. It is unclear only when at most two headings are known, the cell beside each
+    could be its value, and no column looks like a list's.
     """
     top = filled_cells(rows[header.start])
     known = [headings.find((text,))[1] != ASIDE for _, text in top]

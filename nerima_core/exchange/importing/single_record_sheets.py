@@ -80,7 +80,8 @@ def transposed_ranges(rows: Sequence[SheetRow], headings: Headings) -> list[Rang
 def propose_margins(area: Area, headings: Headings, options: Options) -> None:
     """Propose leaving out the hidden rows, item numbers and titles of an imported sheet with headings down its left.
 
-    Transposing the sheet would turn them into columns.
+    Transposing the sheet would turn them into columns. Hidden rows stay if `options` says to import them, and the
+    titles of a single-record form (単票) are left to `FormProposer`.
     """
     for row in area.rows:
         cells, first = filled_cells(row), next(iter(filled_positions(row)), 0)

@@ -97,8 +97,9 @@ class Table:
         self.entries: list[SheetRow] = []
 
     def takes(self, row: SheetRow) -> bool:
-        """Return whether a row of another sheet fits this table: it fills every required column, with
-        digits in dates.
+        """Return whether a row of another sheet fits this table: it fills every required column, with digits in dates.
+
+        No row fits a table with fewer than two required columns.
         """
         return len(self.required) > 1 and all(
             any(map(str.isdigit, row.at(at))) if isinstance(self.columns[at].widget, Day) else row.at(at)
@@ -296,7 +297,8 @@ class TableProposer:
     def _foot(self, table: Table, rows: Sequence[SheetRow]) -> int:
         """Return the index at which the footer begins, or `len(rows)` if there is none.
 
-        The footer is the one-cell rows at the end of the table that follow an empty row.
+        The footer is the one-cell rows at the end of the table that follow an empty row. A table with fewer than two
+        required columns has none.
         """
         foot = at = len(rows)
         while (
@@ -364,7 +366,9 @@ class TableProposer:
         return _lone_cell_exclusion_reason(table, row, cells[0], goes_on=goes_on) if len(cells) == 1 else None
 
     def _is_page_margin(self, table: Table, row: SheetRow, cells: list[int]) -> bool:
-        """Return whether the row contains only a page number, the repeated title or repeated column headings."""
+        """Return whether the row has at most three cells, each a page number, the repeated title or a
+        column heading.
+        """
         return len(cells) < 4 and all(
             (is_page_mark(text := row.cells[at].strip()) and not (at in table.dates and text[0].isdigit()))
             or (at in table.sources and text == table.sources[at].heading)
@@ -375,8 +379,9 @@ class TableProposer:
     def _propose_carries(self) -> None:
         """Propose filling down the blanks of columns whose value is written once for several entries.
 
-        A column qualifies if no entry repeats the value above it. A table with an id column is an export, and is
-        skipped.
+        A column needs a value in its first entry, and no fixed value in the options. It qualifies if no entry repeats
+        the value above it, or if its blanks are all in rows where such a column is blank too. A table with an id column
+        is an export, and is skipped.
         """
         table = self.table
         if table is None or any(column.attribute == "id" for column in table.columns.values()):

@@ -165,7 +165,8 @@ class _Proposer:
 def _choose_sheets(found: ParsedImport, proposer: _Proposer, options: Options) -> None:
     """Decide which sheets to import, and propose how to read them.
 
-    A sheet with far fewer register columns than the best one, such as a cover or a list of codes, is excluded.
+    A sheet with far fewer register columns than the best one, such as a cover or a list of codes, is excluded, unless
+    it has the required ones or the clerk has applied an operation to it.
     """
     labels = {}
     for layout in found.layouts:
@@ -257,7 +258,8 @@ def _ask_about_cell(layout: Layout, aside: NonCellContent, text: str) -> None:
 def _ask_about(found: ParsedImport, layout: Layout, aside: NonCellContent, place: RowLocation, text: str) -> None:
     """Add a question about content that is not imported, such as an image or a symbol.
 
-    One that lies on an entry is attached to that entry, because a circle or a mark may be its answer.
+    For an image or a symbol that lies on an entry, the question is attached to that entry, because a circle or a mark
+    may be its answer.
     """
     words = f"{aside.kind}「{text}」は取り込みません。必要な内容は、登録される値に入力してください。"
     record = None
@@ -274,7 +276,8 @@ def _ask_about(found: ParsedImport, layout: Layout, aside: NonCellContent, place
 def _add_surroundings(block: Block, headings: Headings, options: Options, *, has_sheets: bool) -> None:
     """Map the block's unrecognized columns by their values, and add the sheet's name and titles as extra columns.
 
-    A required value, such as the department, may appear only there.
+    A required value, such as the department, may appear only there. The name is added only if it is mapped or the
+    import has several sheets (`has_sheets`).
     """
     said = {one.target for one in block.sources if any(record.cells.get(one.heading) for record in block.records)}
     lacking = headings.required - said - options.constants.keys()

@@ -42,7 +42,8 @@ class Concealed:
 class Result:
     """The outcome of examining an upload for hidden content.
 
-    A PDF with findings normally has a `copy` without the hidden content. `copy_refusal` says why none could be made.
+    A PDF with findings normally has a `copy` without the hidden content. If it has none, `copy_refusal` says why, or is
+    empty when the file could not be processed.
     """
 
     findings: list[Concealed]
@@ -56,7 +57,10 @@ def on_page(kind: Concealment, what: str, number: int) -> Concealed:
 
 
 def pages_to_rasterize(findings: Iterable[Concealed]) -> list[int]:
-    """Return the numbers of the pages that the findings require to be replaced by images in the PDF's safe copy."""
+    """Return the numbers of the pages whose own findings require them to become images in the PDF's safe copy.
+
+    A finding about the whole file adds no page here, although `UNEXAMINED` turns every page of the copy into an image.
+    """
     kinds = (Concealment.COVERED, Concealment.UNEVEN_BAR, Concealment.IN_PAGE)
     return sorted({finding.page for finding in findings if finding.page and finding.kind in kinds})
 

@@ -21,7 +21,10 @@ class ClearanceForm(ProjectForm):
     reason = forms.CharField(label="理由", required=False, widget=_TEXT_AREA, validators=[reason_text])
 
     def offer(self, inspection: FileInspection) -> None:
-        """Limit `clearance`, the choice of how the file may be used, to what its hidden-content check allows."""
+        """Limit `clearance`, the choice of how the file may be used, to what its hidden-content check allows.
+
+        If a decision or a provisional handling is in force, withholding the file is offered too.
+        """
         choices = [(choice.value, choice.label) for choice in inspection.possible_clearances]
         if inspection.handling:
             choices.append((_HOLD, "配布・公表を保留"))

@@ -28,7 +28,10 @@ def current_inspection(stored: StoredFile) -> FileInspection | None:
 
 
 def outdated_files() -> list[StoredFile]:
-    """Return the uploads that an earlier edition of the hidden-content check examined, which must be examined again."""
+    """Return the uploads that an earlier edition of the hidden-content check examined, except discarded ones.
+
+    They must be examined again.
+    """
     earlier = FileInspection.objects.filter(digest=OuterRef("digest"), purpose=OuterRef("purpose"), edition__lt=EDITION)
     return list(StoredFile.objects.filter(Exists(earlier), discarded_at=None))
 

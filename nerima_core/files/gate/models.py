@@ -54,7 +54,7 @@ class FileInspection(TrackedModel):
 
     @property
     def concealed(self) -> list[Concealed]:
-        """Return the hidden content that was found in the file, in the order of the pages or sheets."""
+        """Return the stored findings of hidden content in the file, as `Concealed` objects."""
         return [Concealed(**finding) for finding in self.findings]
 
     @property

@@ -1,4 +1,7 @@
-"""Makes a safe copy of a PDF that contains only what a reader sees. Each page with hidden content becomes an image."""
+"""Makes a safe copy of a PDF that contains only what a reader sees.
+
+A page whose own content hides something becomes an image. Hidden layers and attachments are just left out.
+"""
 
 from collections.abc import Sequence
 from io import BytesIO
@@ -18,9 +21,10 @@ from nerima_core.printing.uploads.pages import to_bytes
 
 
 def make_copy(name: str, content: bytes, shown: bytes, findings: Sequence[Concealed], folder: Path) -> bytes:
-    """Return a copy of the PDF without its hidden content, in which the pages that hide something are images.
+    """Return a copy of the PDF without its hidden content, in which pages with covered or invisible content are images.
 
-    `content` is the upload and `shown` its pages as a reader sees them. Raises FileRefused if an image would leak too.
+    If the PDF could not be examined, all pages are. `content` is the upload and `shown` its pages as a reader sees
+    them. Raises FileRefused if no safe copy can be made, as when an image would leak too.
     """
     with pikepdf.open(BytesIO(content)) as original:
         reject_unapplied_redactions(name, original)

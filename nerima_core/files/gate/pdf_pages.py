@@ -60,9 +60,10 @@ class _Page(Sheet):
 
 
 def find(content: bytes, shown: ShownPages, folder: Path) -> list[Concealed]:
-    """Return all findings of hidden content in the PDF `content`, whose pages a reader sees as `shown`.
+    """Return the findings of hidden content in the PDF `content`, whose pages a reader sees as `shown`.
 
-    Call it only in the process that has the time and memory limits.
+    Letters left over in fonts are reported only if nothing else is found. Call it only in the process that has the time
+    and memory limits.
     """
     found = [on_page(Concealment.UNDRAWN, "非表示のレイヤーに内容があります", page) for page in shown.with_hidden_layer]
     fonts: dict[object, Font] = {}

@@ -92,7 +92,10 @@ def _ranges(numbers: list[int]) -> str:
 
 
 def needs_inspection(stored: StoredFile) -> bool:
-    """Return whether the file is of a kind that must be examined for hidden content before it is sent out."""
+    """Return whether the file is of a kind that must be examined for hidden content before it is sent out.
+
+    It is false for a discarded file.
+    """
     return stored.discarded_at is None and stored.type in _EXAMINED_TYPES and purposes.get(stored.purpose).is_gated
 
 
@@ -102,7 +105,10 @@ def known_inspection(stored: StoredFile) -> FileInspection | None:
 
 
 def flagged_files(files: Iterable[StoredFile | None]) -> list[FlaggedFile]:
-    """Return the files in which an inspection has found something, whether cleared or not. Takes at most one query."""
+    """Return the files in which an inspection has found something, whether cleared or not. Takes at most one query.
+
+    Discarded files are left out, and of several with the same content and purpose only the last is returned.
+    """
     by_content = {(stored.digest, stored.purpose): stored for stored in files if stored and needs_inspection(stored)}
     rows = FileInspection.objects.filter(has_findings=True, digest__in=[digest for digest, _ in by_content])
     inspections = {(row.digest, row.purpose): row for row in rows}
@@ -112,8 +118,8 @@ def flagged_files(files: Iterable[StoredFile | None]) -> list[FlaggedFile]:
 def clearance_of(path: str = "") -> Subquery:
     """Return a subquery for how an upload with hidden content is sent out, as `FileInspection.handling` gives it.
 
-    The value is HELD if the file is withheld, and None if nothing was found in it. `path` is the lookup prefix that
-    leads to the file, such as "file__".
+    The value is HELD if the file is withheld, and None if it has not been examined or nothing was found in it. `path`
+    is the lookup prefix that leads to the file, such as "file__".
     """
     rows = FileInspection.objects.filter(digest=OuterRef(f"{path}digest"), purpose=OuterRef(f"{path}purpose"))
     handling = Coalesce(NullIf("clearance", Value("")), "interim")

@@ -60,8 +60,8 @@ def _may_read_copy(user: User, copy: StoredFile) -> bool:
 def inspect_file(stored: StoredFile, *, seconds: int = REQUEST_SECONDS) -> FileInspection:
     """Return the file's inspection for hidden content, examining the file first if it has no up-to-date one.
 
-    Raises StillInspecting if `seconds` do not suffice, unless they are WORKER_SECONDS. Call it outside a transaction if
-    possible, because it is slow.
+    With fewer `seconds` than WORKER_SECONDS, raises StillInspecting if they do not suffice or the worker already has
+    the file in its queue. Call it outside a transaction if possible, because it is slow.
     """
     inspection = current_inspection(stored)
     if inspection:
@@ -130,10 +130,10 @@ def require_cleared(stored: StoredFile) -> None:
 
 
 def outgoing_content(stored: StoredFile, known_clean: Collection[int] = ()) -> bytes:
-    """Return the content that may leave the office: the upload if it is clean or approved as it is, else its safe copy.
+    """Return the content to send out: the upload if it is clean or approved as it is, else its safe copy.
 
-    `known_clean`, from `clean_keys`, saves one query per file. Raises FileHeld if there is no copy, and
-    StillInspecting.
+    The copy is returned even if the file is withheld; `require_cleared` checks that. `known_clean`, from `clean_keys`,
+    saves one query per file. Raises FileHeld if there is no copy, and StillInspecting.
     """
     if stored.pk in known_clean:
         return files.content_of(stored)
@@ -141,9 +141,10 @@ def outgoing_content(stored: StoredFile, known_clean: Collection[int] = ()) -> b
 
 
 def outgoing_file(stored: StoredFile) -> StoredFile:
-    """Return the file that may leave the office: the upload if it is clean or approved as it is, else its safe copy.
+    """Return the file to send out: the upload if it is clean or approved as it is, else its safe copy.
 
-    Raises FileHeld if there is no copy, and StillInspecting.
+    The copy is returned even if the file is withheld; `require_cleared` checks that. Raises FileHeld if there is no
+    copy, and StillInspecting.
     """
     inspection = inspect_file(stored)
     if inspection.is_passed:

@@ -1,4 +1,4 @@
-"""Gathers a workbook's findings, so that one finding names all the cells that it concerns."""
+"""Gathers a workbook's findings, so that one finding covers all the cells that it concerns."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -48,7 +48,7 @@ class WorkbookFindings:
             self._cells[UNREAD_WORKBOOK] = []
 
     def listed(self) -> list[Concealed]:
-        """Return the findings, each naming its cells, with those of blacked-out content first."""
+        """Return the findings, each naming up to ten of its cells, with those of blacked-out content first."""
         found = [Concealed(key.kind, key.what + _named(cells), key.place) for key, cells in self._cells.items()]
         return sorted(found, key=lambda finding: finding.kind != Concealment.COVERED)
 

@@ -62,7 +62,10 @@ def rendering(code: str, kind: ValueKind) -> Rendering:
 
 
 def hides_date(code: str, stored: str) -> bool:
-    """Return whether the format shows the `stored` number as a date or time, and leaves out its month or its day."""
+    """Return whether the format shows the `stored` number as a date or time, and leaves out its month or its day.
+
+    A number below 1,000 under a format that shows only the time is a duration, and hides nothing.
+    """
     is_duration = _DURATION.fullmatch(stored) is not None
     return _hides_date(code, is_duration)
 

@@ -33,7 +33,8 @@ class Markup:
     def check(self, element: Element, kind: str, place: str, subject: str = "") -> None:
         """Report unknown XML elements in `element` and below it, and collect the texts of the known ones.
 
-        `kind` is the type of the workbook part, and `subject` is what users call the enclosing element.
+        Cell texts and the texts that programs fill in themselves are not collected. `kind` is the type of the workbook
+        part, and `subject` is what users call the enclosing element.
         """
         name = local_name(element)
         subject = subject or vocabulary.ELEMENT_NAMES.get(name, "")
@@ -49,7 +50,7 @@ class Markup:
                 self.check(child, kind, place, subject)
 
     def check_words(self) -> None:
-        """Add findings for the words that the workbook's XML stores but no cell shows."""
+        """Add findings for the words that the workbook's XML stores but no cell shows, except `COMMON_WORDS`."""
         shown = "\n".join(self.shown.union(map(unquote, self.shown))).lower()  # a cell may show a link's address
         known = vocabulary.COMMON_WORDS.union(_WORD.findall(shown))
         for (place, subject), texts in self._stored.items():

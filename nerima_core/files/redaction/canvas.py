@@ -47,7 +47,10 @@ class Variant:
     is_bare: bool = False
 
     def operators(self, segment: Segment) -> bytes:
-        """Return the PDF operators to render for `segment` in this variant: its replacement, or else its own."""
+        """Return the PDF operators to render for `segment` in this variant: its replacement, or else its own.
+
+        If `is_bare`, its own are only those that paint nothing.
+        """
         return self.replaced.get(segment, segment.bare if self.is_bare else segment.drawn)
 
 

@@ -50,7 +50,7 @@ class Painting:
 
     `fonts` is a cache shared by the pages of a file. Coordinates are in points from the lower left corner of the page
     as it is displayed. `is_unclear` says that something could not be split into marks. `placeless_images` are the
-    images in patterns, soft masks and unused annotation appearances.
+    images of more than 64 pixels on a side in patterns, soft masks and unused annotation appearances.
     """
 
     font_class = Font
@@ -378,7 +378,10 @@ def sheet_matrix(page: pikepdf.Page) -> Matrix:
 
 
 def _frame(annotation: Any, place: Box) -> bytes:
-    """Return PDF operators that paint the background and border that a viewer draws for the annotation by itself."""
+    """Return PDF operators that paint the background and border that a viewer draws for the annotation by itself.
+
+    A border of 2 points or less is left out.
+    """
     rectangle = f"{place.x0:f} {place.y0:f} {place.width:f} {place.height:f} re"
     border = annotation.get("/BS", {}).get("/W", [*annotation.get("/Border", ()), 0, 0, 0][2])
     colours = annotation.get("/MK", {})

@@ -45,7 +45,10 @@ def _inner(item: Any) -> Iterator[Any]:
 
 
 def children(item: Any) -> list[Any]:
-    """Return the PDF objects directly inside an array or a dictionary, or [] for anything else."""
+    """Return the PDF objects directly inside an array or a dictionary, or [] for anything else.
+
+    Numbers, booleans and nulls are left out.
+    """
     parts: Iterable[Any] = item if isinstance(item, pikepdf.Array) else ()
     if is_dictionary(item):
         parts = [value for _, value in item.items()]
@@ -91,7 +94,7 @@ def _resources(item: Any, kind: str) -> list[Any]:
 class Drawn:
     """Collects in `numbers` the PDF objects that are used to draw the pages.
 
-    Being listed as a resource is not a use.
+    Being listed as a resource is not a use, except for colour spaces, shadings and the default fonts of form fields.
     """
 
     def __init__(self, pdf: pikepdf.Pdf) -> None:

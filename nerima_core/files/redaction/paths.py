@@ -40,8 +40,10 @@ class Subpath:
         )
 
     def is_intricate(self, is_filled: bool) -> bool:
-        """Return whether the subpath is more than a line, a frame or a convex area, and so may be a letter or a
-        drawing.
+        """Return whether the subpath may be part of a letter or a drawing, rather than a rule, a frame or a convex
+        area.
+
+        A short slanted stroke, a tick and a small unfilled ring count as such parts.
         """
         if len(self.points) < 3:  # a tablet writes a signature as many short lines
             box = bounds(self.points)

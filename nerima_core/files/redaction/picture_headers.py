@@ -93,7 +93,10 @@ def _jpeg2000_metadata(data: bytes) -> Iterator[str]:
 
 
 def _jpeg_metadata(data: bytes) -> Iterator[str]:
-    """Yield a label for each piece of metadata in a JPEG, or in the header of a JPEG 2000 codestream."""
+    """Yield labels for the metadata in a JPEG, or in the header of a JPEG 2000 codestream.
+
+    Data that only describes the pixels or the device yields none.
+    """
     data, end = data.removeprefix(b"\xff\x4f"), 0
     while (marker := _MARKER.search(data, end)) and (code := marker[0][1]) != _PIXELS_2000:
         start = marker.end()

@@ -101,7 +101,10 @@ def _strokes(drawing: Image.Image, x: int, y: int) -> Image.Image:
 
 
 def shows_through(image: Any, box: Box) -> bool:
-    """Return whether a dark bar in a scanned image has faint writing in it, as a marker pen leaves it."""
+    """Return whether a dark bar in a scanned image has faint writing in it, as a marker pen leaves it.
+
+    It is false for a black-and-white image, and for one that cannot be decoded.
+    """
     if image.get("/BitsPerComponent", 8) == 1 or not box.area:
         return False
     drawing = pixels(image, sqrt(box.area / (image.Width * image.Height)) * 100 / 72)

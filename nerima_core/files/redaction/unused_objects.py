@@ -33,7 +33,10 @@ _STRUCTURE = frozenset({"/XRef", "/ObjStm", "/Metadata"})
 
 
 def unshown_content_findings(pdf: pikepdf.Pdf, shown: str) -> Iterator[Finding]:
-    """Yield findings for the content in the PDF that no page shows. `shown` is all the visible text of its pages."""
+    """Yield findings for the content in the PDF that no page shows, except what other checks report.
+
+    That includes the metadata inside images. `shown` is all the visible text of the pages.
+    """
     reported = _reported(pdf)
     pages = {page.obj.objgen for page in pdf.pages}
     drawn = objects.Drawn(pdf).numbers

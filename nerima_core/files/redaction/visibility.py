@@ -290,8 +290,9 @@ class Visibility:
     def _has_hidden_content(
         self, stored: Sequence[Image.Image], area: Image.Image, place: rasters.Place, patch: Image.Image
     ) -> bool:
-        """Return whether a hidden part of an image has content: it is neither blank nor a copy of what the page shows
-        there.
+        """Return whether a hidden part of an image has content: it is neither blank nor a copy of what is shown there.
+
+        An image that is blank all over may count as having content, because Poppler may have failed to decode it.
         """
         framed = Image.new("L", (patch.width + 2, patch.height + 2))
         framed.paste(patch, (1, 1))

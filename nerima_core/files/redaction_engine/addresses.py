@@ -63,7 +63,8 @@ _LIVES = re.compile(r"在住|[にで](?:住|居住|在住|一人暮|暮ら)|[へ
 def addresses(text: str, lexicon: Lexicon) -> Iterator[Span]:
     """Yield the span of each address in `text`, including the postal code before it and the building after it.
 
-    Postal codes and buildings with a room number are also found by themselves, so spans may overlap.
+    Buildings with a room number, and postal codes that have 〒 or are the whole text, are also found by themselves, so
+    spans may overlap.
     """
     places = [word for word in lexicon.words(text) if word.kind == PLACE]
     named = {at for word in places for at in range(word.start, word.end)}

@@ -89,7 +89,8 @@ class Undrawn:
     def on_page(self, number: int, picture: Image.Image) -> list[Found]:
         """Return the content of page `number` that its rendered image does not show.
 
-        `picture` is that image, before redaction and rotation.
+        `picture` is that image, before redaction and rotation. A page that cannot be parsed gives a single "unexamined"
+        finding.
         """
         page = self._source.pages[number - 1]
         try:

@@ -125,9 +125,12 @@ class Mentions:
                     yield span
 
     def _addresses(self, text: str) -> Iterator[tuple[Span, tuple[str, ...]]]:
-        """Yield (span, key) for each address in the text. The key is the end of the town's name, then its numbers.
+        """Yield (span, key) for the addresses of homes in the text.
 
-        An address that names only a district (丁目) is nobody's home, and is skipped.
+        The key is the end of the town's name, then its numbers.
+
+        An address with just one number of one or two digits is taken for a district (丁目), which is nobody's home, and
+        is skipped.
         """
         for start, end in addresses.addresses(text, self._lexicon):
             plain = addresses.plain(text[start:end].replace(" ", ""))
@@ -179,7 +182,10 @@ def _is_inside(span: Span, others: Iterable[Span]) -> bool:
 
 
 def _dates_and_numbers(text: str) -> Iterator[tuple[Span, object]]:
-    """Yield (span, normalized value) for each date and each long number, such as a phone number, in the text."""
+    """Yield (span, normalized value) for each date and each long number, such as a phone number, in the text.
+
+    A date without a day is skipped.
+    """
     for date in DATE.finditer(text):
         if not date[0].endswith("月"):
             yield date.span(), (patterns.year_of(date), *map(int, re.findall(r"\d+", kanji_to_digits(date[0]))[-2:]))

@@ -128,7 +128,7 @@ class Layout:
     def page_break_passages(self) -> list[Passage]:
         """Passages that join the page's first and last cells to lines of the previous and next page.
 
-        The letters from the other page have no entries in `places`.
+        The letters from the other page have no character indexes: their entries in `places` are empty or missing.
         """
         own = [self.alone[cell] for cell in self.cells if cell.turn == self.cells[0].turn]
         joins = (*product(self._tails, own[:EDGE], [""]), *product([""], own[-EDGE:], self._heads))

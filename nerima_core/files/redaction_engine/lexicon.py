@@ -49,7 +49,10 @@ class Lexicon:
         return bool(self.kinds(text) & NAMES if self.kinds(text) else self.split(text))
 
     def has_name(self, text: str) -> bool:
-        """Return whether the tokenizer reads any word of `text` as a person's name in this context."""
+        """Return whether the tokenizer reads any word of `text` as a person's name in this context.
+
+        Only the first 10,000 characters are read.
+        """
         if self._tokenizer is None:
             return False
         return any(map(_name_matcher(), self._tokenizer.tokenize(text[:_AT_ONCE])))

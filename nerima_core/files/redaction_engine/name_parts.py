@@ -55,7 +55,8 @@ def name_splits(name: str, lexicon: Lexicon) -> tuple[list[tuple[str, ...]], lis
 def _likeliest_split(name: str, pairs: Sequence[tuple[str, ...]], lexicon: Lexicon) -> list[tuple[str, ...]]:
     """Choose the likeliest split of a name of which the dictionary knows at most one half: 烏帽子太郎, 佐藤蒼空.
 
-    Ordinary words are kept whole where possible: 原因不明 is not split inside 原因.
+    Return a list of that one split, or [] if none is likely. The split has only the surname if the rest is a dictionary
+    word. Ordinary words are kept whole where possible: 原因不明 is not split inside 原因.
     """
     ordinary = [word for word in lexicon.words(name) if word.kind not in {*NAMES, UNKNOWN}]
     clean = [pair for pair in pairs if not any(word.start < len(pair[0]) < word.end for word in ordinary)]
@@ -193,7 +194,10 @@ def _has_other_half(text: str, start: int, end: int, lexicon: Lexicon, breaks: C
 
 
 def _given_name(text: str, at: int, lexicon: Lexicon) -> str:
-    """Return the given name that follows a surname ending at `at`, or ""."""
+    """Return the given name that follows a surname ending at `at`, or "".
+
+    One that begins with hiragana is not found.
+    """
     start = at + text.startswith(" ", at)
     for end in () if _is_addressed(text, at) else range(min(len(text), start + 4), start, -1):
         given, senses = text[start:end], lexicon.kinds(text[start:end])

@@ -125,7 +125,11 @@ def is_office_term(word: str) -> bool:
 
 
 def is_common_noun(word: str) -> bool:
-    """Return whether the word is a common noun for a role, relative or organization: 保護者, お母, 町会, ヘルパー."""
+    """Return whether the word is known to be an ordinary word rather than a name.
+
+    These are nouns for roles, relatives and organizations (保護者, お母, 町会, ヘルパー), common kana words, and words
+    that are only shaped like names (河川).
+    """
     if _KANA_NAMES.fullmatch(word):
         return False
     return bool(_COMMON_NOUN.fullmatch(word) or _COMMON_KANA.fullmatch(word) or _LOOKALIKES.fullmatch(word))

@@ -161,7 +161,8 @@ def full_name_score(text: str, known: Collection[str], lexicon: Lexicon) -> int:
 def is_in_organization_or_law_name(text: str, start: int, end: int, lexicon: Lexicon) -> bool:
     """Return whether `text[start:end]` seems to be part of the name of an organization or a law.
 
-    A full name, or a name with an honorific, never is.
+    It is False for a full name that the dictionary knows, for a name with an honorific, and after a word for a
+    relative, a friend or a neighbour.
     """
     name, before = text[start:end], text[max(0, start - 8) : start]
     if _ADDRESSED.match(text, end) or is_private_person(before) or lexicon.split(name.replace(" ", "")):
@@ -203,7 +204,10 @@ def is_private_person(before: str) -> bool:
 
 
 def parts_of(name: str, lexicon: Lexicon) -> tuple[str, ...]:
-    """Split a name into surname and given name. A name that cannot be split is returned as the only part."""
+    """Split a name into its parts, usually surname and given name.
+
+    A name that cannot be split is returned as the only part.
+    """
     parts = tuple(filter(None, re.split("[ ・=,]", name)))
     is_whole = len(parts) == 1 and len(name) > 2 and not lexicon.kinds(name) & NAMES
     given = (lexicon.split(name) or lexicon.split(name[1:]) or lexicon.split(name[2:]))[1:] if is_whole else ()
@@ -222,7 +226,7 @@ def repeats(text: str, words: Iterable[str], lexicon: Lexicon) -> Iterator[Span]
 
 
 def is_separate_word(text: str, start: int, end: int) -> bool:
-    """Return whether the kana or Latin letters at `text[start:end]` are a separate word, not part of a longer one."""
+    """Return whether the kana or Latin letters at `text[start:end]` are a separate word of two letters or more."""
     word, before = text[start:end], text[max(0, start - 6) : start]
     if re.fullmatch(f"{_H}+", word):
         is_free = not re.search(f"(?![のはがとをにやも]){_H}$", before)

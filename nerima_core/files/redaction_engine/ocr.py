@@ -60,7 +60,8 @@ class _Line:
 class Recognised(NamedTuple):
     """The OCR result for one page, with boxes in image pixels.
 
-    `is_legible` is true if nearly all lines were read with confidence. `unread` lists the regions of unread ink.
+    `is_legible` is true if the page has text, nearly all lines were read with confidence, and at most 40 regions of ink
+    are unread. `unread` lists those regions, up to the 40 largest.
     """
 
     characters: list[Character]
@@ -95,7 +96,7 @@ def recognise(picture: Image.Image, drawn: Image.Image, text: Sequence[Box] = ()
 
     `drawn` is the rendered page, and `picture` a copy with the PDF's own text erased; `text` gives that text's boxes.
     If the page has such text and no other writing, the rest is taken for an illustration and the page counts as
-    legible.
+    legible, unless more than 40 regions are unread.
     """
     page, ink = np.asarray(picture), Ink(np.asarray(drawn))
     lines, is_over = _lines(page)
@@ -204,7 +205,7 @@ def _read(page: Any, corners: Any) -> _Line:
 
 
 def _positioned_characters(line: _Line, number: int) -> Iterator[tuple[Character, float]]:
-    """Yield each character of the line with its confidence.
+    """Yield the line's characters with their confidence, skipping dashes and dots that have almost no ink.
 
     The recogniser gives only a rough position, so each box is fitted to the ink.
     """

@@ -20,7 +20,7 @@ SECONDS = 40  # for each result; the server kills a request soon after this
 
 
 class TooSlow(FileRefused):
-    """Raised when the subprocess that parses an original runs out of time or memory."""
+    """Raised when the subprocess that parses an original runs out of time or dies, as it may without memory."""
 
     template = (
         "「{}」は、ページの構成が複雑なため、時間内に処理できません。分割するか、ページを画像にして作り直してください。"

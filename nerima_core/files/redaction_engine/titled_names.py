@@ -157,9 +157,10 @@ def _in_other_letters(before: str, kind: str, lexicon: Lexicon) -> str:
 
 
 def _is_kana_name(name: str, kind: str) -> bool:
-    """Return whether the kana before a title can be a name.
+    """Return whether the kana before a title of this `kind` can be a name.
 
-    The end of a clause (訪ねた先生) and a polite word after a particle (のお母さん) cannot.
+    A polite word after a particle (のお母さん) cannot. Nor can the end of a clause (訪ねた先生), unless the title is an
+    honorific.
     """
     if _POLITE_WORD.search(name):
         return False
@@ -167,9 +168,9 @@ def _is_kana_name(name: str, kind: str) -> bool:
 
 
 def _without_particle(kana: str, *, follows_word: bool) -> str:
-    """Strip the leading particle from the kana before a title, and return what can be a name: ひなた in 長女のひなた.
+    """Return the part of the kana before a title that can be a name (ひなた in 長女のひなた), or "".
 
-    Without a space, at most the last seven kana are kept.
+    A leading particle is stripped if `follows_word`. Without a space, at most the last seven kana are kept.
     """
     if follows_word and (particle := _PARTICLE.search(kana[:-2])):
         kana = kana[particle.end() :]

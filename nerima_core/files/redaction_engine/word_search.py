@@ -168,7 +168,8 @@ def _is_other_word(text: str, start: int, end: int, word: str) -> bool:
 def matching_readings(layout: Layout, words: Iterable[str]) -> set[str]:
     """Return the kana strings anywhere on the page that are a possible reading of one of the words.
 
-    Readings of fewer than five kana are ignored, since they could be any word.
+    Only words of three to eight kanji or kana, with at least one kanji, are tried. Readings of fewer than five kana are
+    ignored, since they could be any word.
     """
     kana = comparable(layout.letters).replace("・", "")
     plain, wanted = kana.translate(lexicon.UNVOICED), filter(_HAS_SOUND.fullmatch, map(folded, words))

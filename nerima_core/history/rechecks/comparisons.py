@@ -60,8 +60,8 @@ class Recheck:
     def doubtful(self) -> Q:
         """Return a Q for the closed rows that may need attention now, so that only those are checked again.
 
-        These are the rows that the last run found, and those that later writes can affect. Without a recent result, it
-        selects every row.
+        These are the rows that the last run found, and those that later writes can affect. It selects every row without
+        a recent result, or after a write to a table that the run read and that is not in `reaches`.
         """
         now = timezone.now()
         result = RecheckResult.objects.filter(code=self.code, begun_at__range=(now - _VALID_FOR, now)).first()

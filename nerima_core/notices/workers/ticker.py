@@ -28,7 +28,7 @@ def register(work: Callable[[], object]) -> None:
 
 @contextmanager
 def running() -> Iterator[None]:
-    """Run the registered work periodically in a background thread until the block ends."""
+    """Run the registered work periodically in a background thread, until the block ends or a migration runs."""
     over = Event()
     migrations = MigrationRecorder.Migration.objects.count()
     thread = Thread(target=_tick, args=[over, migrations], daemon=True)

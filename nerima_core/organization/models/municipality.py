@@ -155,7 +155,7 @@ def facts_from(column: str | None) -> Municipality:
 def _build_municipality(values: dict[str, Any]) -> Municipality:
     """Build a Municipality from Ward field values.
 
-    A blank `kind`, as in rows from earlier releases, is derived from the last character of the name.
+    A blank `kind`, as in rows from earlier releases, is the name's last character if that is a kind, else 区.
     """
     ending = values["name"][-1:]
     given = {name: value for name, value in values.items() if value or name == "number_format"}

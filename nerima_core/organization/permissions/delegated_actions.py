@@ -1,6 +1,7 @@
 """Permissions for work that is assigned to a department (課).
 
-Its staff may do the work whatever their role. If the department has no accounts, the work falls to the privacy office.
+Staff with the IT role may do their department's work as a clerk does. If the department has no accounts, the work falls
+to the privacy office.
 """
 
 from dataclasses import replace
@@ -52,8 +53,8 @@ OFFICE_FALLBACK_ACTIONS = {
 def with_delegated_grants(action: str, rule: Rule) -> Rule:
     """Return the permission `rule`, widened if `action` is part of work that is assigned to a department.
 
-    IT staff then get the same grant as a clerk. The privacy office may also enter some answers, such as to a survey, on
-    behalf of a department that has no user accounts.
+    IT staff then get the clerks' grant, if there is one. The privacy office may also enter some answers, such as to a
+    survey, on behalf of a department that has no user accounts. A role that already has a grant keeps it unchanged.
     """
     if action not in SECTION_STAFF_ACTIONS or not (clerks := rule.grants.get(Role.CLERK)):
         return rule

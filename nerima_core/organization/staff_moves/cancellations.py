@@ -126,8 +126,9 @@ def _users_moved_later(change: OrganizationChange) -> set[int]:
 def _merge_continuations(change: OrganizationChange, staff: Staff) -> set[Assignment]:
     """Undo the splitting of role assignments by a reorganisation that is being cancelled.
 
-    Each assignment that it cut short is extended again, and its continuation in the new department is marked cancelled.
-    This includes assignments entered after the reorganisation. Return both rows of each pair, without saving them.
+    Each assignment that it cut short and continued in a new department is extended again, and the continuation is
+    marked cancelled. This includes assignments entered after the reorganisation. Return both rows of each pair, without
+    saving them.
     """
     ended, logged, last = entries(change, Department), entries(change, Assignment), change.undo_log["last_assignment"]
     cut = [row for row in staff.rows if row.department_id in ended and row.valid_to == change.on]

@@ -28,7 +28,7 @@ class StaffMoveLine:
     department  None for someone who leaves service
     role        empty to keep the previous role
     is_title    `role` was derived from a job title, which only distinguishes department heads from other staff
-    keeps       a concurrent post (兼務): none of the person's assignments end
+    keeps       a concurrent post (兼務); if all the person's rows have it, they keep their current roles too
     """
 
     user: User | None
@@ -217,8 +217,9 @@ class Plan:
                     self._end(deputy)
 
     def _begin(self, person: Person, user: User, department: Department, role: str) -> None:
-        """Plan a new role assignment from the move date, continued through any reorganisations entered
-        for later dates.
+        """Plan a new role assignment from the move date, continued through later reorganisations.
+
+        If the department is later split or abolished, add a warning instead of a continuation.
         """
         row = Assignment(user=user, department=self.staff.departments[department.pk], role=role, valid_from=self.on)
         person.beginning.append(row)
@@ -236,7 +237,8 @@ class Plan:
     def _hand_over(self, person: Person, user: User) -> None:
         """Validate and record the person's successor.
 
-        A successor who has no row in the table also gets the person's ending roles, in addition to their own.
+        A successor who has no row in the table also gets the person's ending roles, in addition to their own. Stand-in
+        roles and roles that the person did not hold before the move date are not passed on.
         """
         named = [(line, line.successor) for line in person.lines if line.successor]
         if not named:
@@ -292,7 +294,7 @@ class Plan:
         ]
 
     def _check_departments(self) -> None:
-        """Add warnings for departments left with no head or several heads, or with nobody in a role that they had.
+        """Add warnings for a section (課) with no head, a department with several, or a role left vacant.
 
         Only departments that someone leaves or joins, or that begin on the move date, are checked.
         """

@@ -20,7 +20,10 @@ PrintedSheet = tuple[batch.VolumeEntry, Path]
 
 
 def write(file: IO[bytes], sheets: Sequence[PrintedSheet], heading: batch.Heading) -> None:
-    """Write a PDF volume of `sheets` (at least one) to an empty file. The same sheets give the same bytes."""
+    """Write a PDF volume of `sheets` (at least one) to an empty file.
+
+    The same input, author and date (`printing.document_info`) give the same bytes.
+    """
     binder = Binder(file)
     lines: list[batch.ContentsLine] = []
     for chunk in batched(sheets, SHEETS_AT_ONCE):

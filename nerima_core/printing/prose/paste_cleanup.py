@@ -31,8 +31,9 @@ _EMPTY_LINES = re.compile("\n{3,}")
 def clean(text: str) -> str:
     """Return `text` with line ends, bullets, spaces and tabs normalized. The function is idempotent.
 
-    A tab after a number or bullet becomes a space, and any other tab a table cell separator. Lines are stripped,
-    because the sheet indents them itself. Consecutive empty lines become one.
+    A tab after the number or bullet that starts a line becomes a space, or is dropped if the bullet is one of Word's.
+    Any other tab inside a line becomes a table cell separator. Lines are stripped, because the sheet indents them
+    itself. Consecutive empty lines become one.
     """
     text = _INVISIBLE.sub("", _LINE_ENDS.sub("\n", text))
     text = _BULLET.sub("・", _LEADING.sub("", text))

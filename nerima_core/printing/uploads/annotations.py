@@ -87,7 +87,8 @@ def with_inherited(annotation: Object) -> Dictionary:
 def _needs_generated_appearance(pdf: pikepdf.Pdf, annotation: Object) -> bool:
     """Return whether the annotation has no usable stored appearance, so that the PDF viewer must generate one.
 
-    Some programs store only a box's colour or a field's value.
+    Some programs store only a box's colour or a field's value. A plain link without one gives False, because it stays a
+    link.
     """
     if annotation.get("/Subtype") == "/Link" and "/AP" not in annotation:
         return not _is_plain_link(annotation)  # a removed link's border must still be drawn
@@ -102,8 +103,9 @@ def _needs_generated_appearance(pdf: pikepdf.Pdf, annotation: Object) -> bool:
 
 
 def _appearance(pdf: pikepdf.Pdf, page: pikepdf.Page, annotation: Object) -> tuple[Object, Matrix] | None:
-    """Return the annotation's stored appearance and the matrix that places it (ISO 32000, 12.5.5), or None if it has
-    none.
+    """Return the annotation's stored appearance and the matrix that places it (ISO 32000, 12.5.5).
+
+    Return None if it has no appearance or covers no area.
     """
     form = annotation.get("/AP", Dictionary()).get("/N")
     if isinstance(form, Dictionary):

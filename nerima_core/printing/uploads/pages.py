@@ -39,8 +39,9 @@ class ShownPages(NamedTuple):
 
 
 def as_shown(content: bytes, reading: type[Layers] = BrowserLayers) -> ShownPages:
-    """Flatten a PDF: draw annotations into the pages, and drop hidden layers, actions and all data
-    besides the pages.
+    """Flatten a PDF: draw annotations into the pages, and drop hidden layers and all data besides the pages.
+
+    Actions are dropped too, except for plain links to a URL or a page.
     """
     with_hidden_layer = []
     with pikepdf.open(BytesIO(content)) as source, pikepdf.new() as shown:

@@ -44,8 +44,9 @@ def came_from_directory(request: HttpRequest) -> bool:
 class LdapBackend:
     """An authentication backend that checks passwords against LDAP, and runs before the local password backend.
 
-    For an account that is or was in the directory, the directory's answer is final: an old local password must not let
-    in somebody who has left. Only during an outage may an administrator use a local password, so that somebody can act.
+    It skips accounts that were explicitly made local. For any other account that is or was in the directory, the
+    directory's answer is final: an old local password must not let in somebody who has left. Only during an outage may
+    an administrator use a local password, so that somebody can act.
     """
 
     def authenticate(

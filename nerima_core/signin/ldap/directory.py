@@ -93,7 +93,8 @@ def has_accounts(usernames: Sequence[str] = (), *, url: str = "") -> bool:
 def password_error_code(entry: DirectoryAccount, password: str) -> str | None:
     """Check the password against LDAP, and return None if it is accepted.
 
-    Otherwise return Active Directory's `data` error code, or "" if there is none. Raises Unavailable.
+    Otherwise return Active Directory's `data` error code, or "" if there is none. A disabled account or an empty
+    password gives "" without a check. Raises Unavailable.
     """
     if entry.is_disabled or not password:  # LDAP accepts an empty password, as an anonymous bind
         return ""

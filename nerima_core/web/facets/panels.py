@@ -54,7 +54,7 @@ def sort_order_label(query: ListQuery) -> str:
 def url(query: ListQuery, without: Iterable[str] = (), added: Iterable[tuple[str, str]] = ()) -> str:
     """Return the query string of the list's first page, with the parameters in `without` removed and `added` appended.
 
-    Empty parameters are dropped.
+    Empty parameters are dropped, and so are one-off ones such as `export` and `pick`.
     """
     return f"?{urlencode([*_pairs(query, without), *added])}"
 

@@ -31,7 +31,8 @@ def awaiting_account(task: Task) -> Task:
 class FallsToHead(TaskSource):
     """A task source mixin that gives a clerk's tasks to the department head if the section has no clerk.
 
-    `register` adds it to each source whose `roles` include the clerk but not the head.
+    `register` adds it to each source whose `roles` include the clerk but not the head, unless the source selects its
+    tasks in Python (`is_computed`).
     """
 
     def is_offered(self) -> bool:
@@ -46,7 +47,8 @@ class FallsToHead(TaskSource):
 class FallsToOffice(TaskSource):
     """A task source mixin that gives tasks to the privacy office if no account in their section can take them.
 
-    `register` adds it to each source that has an action in `OFFICE_FALLBACK_ACTIONS`.
+    `register` adds it to each source that has an action in `OFFICE_FALLBACK_ACTIONS`, unless the source selects its
+    tasks in Python (`is_computed`).
     """
 
     is_for_calendar = False

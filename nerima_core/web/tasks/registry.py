@@ -50,7 +50,8 @@ def sources_for(user: User, day: date) -> list[TaskSource]:
 def open_rows(code: str, day: date) -> list[QuerySet]:
     """Return a queryset of open rows for each task source with this code, whoever's tasks they are.
 
-    This is for chasing overdue work (督促). Raises LookupError for an unknown code.
+    It is empty for a source whose feature is switched off. This is for chasing overdue work (督促). Raises LookupError
+    for an unknown code.
     """
     municipality.current()  # a background job has not yet loaded which features are on
     sources = [source for source in sources_for(User(), day) if source.code == code]

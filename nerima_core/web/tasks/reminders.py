@@ -44,7 +44,10 @@ def send_deadlines(day: date, is_wanted: Wanted) -> int:
 
 
 class _Hourly:
-    """A recurring reminder run that reads all its sources once a day, and later only those with new or changed rows."""
+    """A recurring reminder run that reads all its sources once a day, and later only those with new or changed rows.
+
+    A change of role assignments counts as a change in every watched source.
+    """
 
     def __init__(self, is_watched: Wanted, *, deadlines_only: bool = False) -> None:
         self.is_watched, self.is_round = is_watched, not deadlines_only
@@ -98,7 +101,7 @@ class _Round:
     def run(self, gives_way: Callable[[], bool] = lambda: False) -> list[Alert] | None:
         """Collect and send the alerts, and return those sent; None if `gives_way` interrupted the run.
 
-        An error for one user does not hold back the other users' alerts.
+        An error for one user is raised, but does not hold back the other users' alerts.
         """
         try:
             error_isolation.each(self._users(gives_way), self._collect)
@@ -142,9 +145,10 @@ class _Delivery:
 
     @transaction.atomic
     def send(self) -> list[Alert]:
-        """Send the alerts that are not yet recorded as sent, record them, and return those sent.
+        """Send and record the user's new alerts, and return those sent.
 
-        The user's row is locked, so that two concurrent runs send nothing twice.
+        Unnecessary alerts are only recorded. In a regular round, alerts wait if the day's notice of their kind has gone
+        out and none is urgent. The user's row is locked, so that two concurrent runs send nothing twice.
         """
         User.objects.select_for_update().get(pk=self.user.pk)
         fresh = self._unsent_alerts()
@@ -182,8 +186,10 @@ class _Delivery:
         return list({min(alert.keys): alert for alert in alerts if alert.keys - self.recorded.keys()}.values())
 
     def _is_known(self, alert: Alert) -> bool:
-        """Return whether the alert is unnecessary: the user caused it, was already notified, or had it before an
-        upgrade.
+        """Return whether the alert is unnecessary, because the user already knows of the task.
+
+        Without a deadline, that is so if the user recently caused it or was notified, or had it before an upgrade. An
+        alert with a deadline can be unnecessary only just after an upgrade.
         """
         upgraded_on = self.recorded.get(Reminder.UPGRADE)
         if alert.deadline is None:

@@ -27,7 +27,10 @@ class Snapshot(NamedTuple):
 
     @classmethod
     def of(cls, day: date, is_wanted: Callable[[TaskSource], bool]) -> Snapshot:
-        """Take a snapshot of the sources that `is_wanted` accepts, with one query for each that has open rows."""
+        """Take a snapshot of the sources that `is_wanted` accepts, with one query for each that may have open rows.
+
+        Sources that are switched off, or that read the clock or files (`is_live`), are left out.
+        """
         wanted = [one for one in sources_for(User(), day) if is_wanted(one) and one.is_on() and not one.is_live]
         found = [source for its in queries.open_by_module(wanted).values() for source in its]
         roles = _written(Assignment.objects.as_of(day).filter(in_service("user__")))

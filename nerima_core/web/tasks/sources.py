@@ -416,7 +416,10 @@ class TaskSource:
         return any(rules.may(self.user, action) for action in actions)
 
     def permitted(self, rows: QuerySet, actions: Sequence[str]) -> QuerySet:
-        """Return the rows on which the user may take any of `actions`."""
+        """Return the rows on which the user may take any of `actions`.
+
+        Raises TypeError if the user is permitted none of the actions at all, so check `may` first.
+        """
         held = [action for action in actions if rules.may(self.user, action)]
         return reduce(or_, (rules.permitted(rows, self.user, action) for action in held))
 

@@ -13,8 +13,8 @@ def grouped(
 ) -> list[Due]:
     """Return `dues` with the legal deadlines first, and the others merged in each category that has over `most`.
 
-    Such a category becomes one entry, or one per department with `by_department`. `url_of(first, department)` returns
-    the URL that lists a merged entry's members.
+    Such a category becomes one entry, or one per department with `by_department`; entries without a department then
+    stay separate. `url_of(first, department)` returns the URL that lists a merged entry's members.
     """
     counts = Counter(due.category for due in dues)
     groups: dict[Hashable, list[Due]] = defaultdict(list)

@@ -47,8 +47,8 @@ _READ_AFTER = timedelta(days=6)
 def load_demo(ward: str, *, in_background: bool = False) -> None:
     """Load the demo ward's real documents and its samples in one transaction, then run `finish`.
 
-    With `in_background`, the worker runs `finish` and prints the PDFs of issued documents. Raises DatabaseFilled if the
-    database is not empty.
+    A ward without a fixture of samples gets neither samples nor `finish`. With `in_background`, the worker runs
+    `finish` and prints the PDFs of issued documents. Raises DatabaseFilled if the database is not empty.
     """
     today = timezone.localdate()
     with transaction.atomic(), issued_pdfs.deferred_rendering() if in_background else nullcontext():

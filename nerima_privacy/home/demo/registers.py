@@ -252,7 +252,8 @@ def _files_of(activity_id: int, day: date) -> list[PersonalFileVersion]:
 def settle_file_duties(scenario: Scenario) -> None:
     """Add one sample file to the public file register and remove another (消除), each dated when it was due.
 
-    The samples with fixed dates would otherwise leave these two duties outstanding.
+    The removal is skipped if its day is still ahead. The samples with fixed dates would otherwise leave these two
+    duties outstanding.
     """
     versions = PersonalFileVersion.objects.as_of(scenario.today)
     large = versions.get(name=scenario.data["file_to_publish"]).file

@@ -47,7 +47,10 @@ def carry_over_earlier_years(scenario: Scenario) -> None:
 
 @transaction.atomic
 def issue_last_report(scenario: Scenario) -> None:
-    """Issue last year's table of incidents and annual report, skipping either if someone has begun to edit it."""
+    """Issue last year's table of incidents and annual report, skipping either if someone has begun to edit it.
+
+    The report is also skipped if the table remains unissued.
+    """
     year, day = scenario.last_year, scenario.into(scenario.year, ISSUED_AFTER)
     if not YearlyTable.objects.filter(fiscal_year=year).exists():
         edit_yearly_table(year, breaks="", note=NOTE, issued_on=day, reason="", lock=0, on=day, actor=SYSTEM)

@@ -181,7 +181,7 @@ def _keeps_its_row(row: WorklistRow, batch: Batch) -> bool:
 def _rows_to_summarize(batch: Batch) -> list[WorklistRow]:
     """Return the rows of one task source to merge into a summary row on the home page, or [] if they are too few.
 
-    Two are enough if their departments have no user account.
+    Two are enough if their departments have no user account, and one is enough if more tasks were counted than loaded.
     """
     rows = [row for row in batch.rows if not _keeps_its_row(row, batch)]
     most = 1 if _is_unattended(batch) else MANY
@@ -195,8 +195,9 @@ def _is_unattended(batch: Batch) -> bool:
 
 
 def _summary_row(batch: Batch, room: int) -> WorklistRow:
-    """Return one summary row for the batch, ranked as its most urgent task and linking to a list of just
-    these tasks.
+    """Return one summary row for the batch, ranked as its most urgent task and linking to a list of its tasks.
+
+    A batch of a single task gives that task's own row.
     """
     first = batch.rows[0]
     ranks = [*(row.rank for row in batch.rows), *batch.unread]

@@ -20,7 +20,7 @@ _STAFF: ResultCache[set[tuple[int, str]]] = ResultCache()
 def is_left_to_staff(source: TaskSource) -> bool:
     """Return whether the user gets this source's tasks only as a department head, and has staff who get them too.
 
-    Every department that the user heads must have such staff.
+    Every department that the user heads must have such staff. It is False for a user who gets them as a head's proxy.
     """
     if Role.HEAD not in source.user.roles_today:
         return False

@@ -25,8 +25,8 @@ class Tier(IntEnum):
 class WorklistRow(NamedTuple):
     """A task as a row of the home page's task list.
 
-    `days` is the number of days until its deadline, or else until its `target` day (目安). `rank` is its position in
-    its source.
+    `days` is the number of days until its deadline, or else until its `target` day (目安); for housekeeping or without
+    a day, it is an assumed number. `rank` is its position in its source.
     """
 
     source: TaskSource
@@ -122,7 +122,8 @@ class WorklistRow(NamedTuple):
 def row_for(source: TaskSource, task: Task, rank: int) -> WorklistRow:
     """Return the home page row for a task, with the days left until its deadline or target day.
 
-    A task of unknown age gets no day, and sorts as a new task would.
+    Housekeeping, `is_undated` tasks and tasks of unknown age get no target day. One of unknown age sorts as a new task
+    would.
     """
     if (task.priority or source.priority) is Priority.HOUSEKEEPING:
         return WorklistRow(source, task, rank, source.assumed_days, None)

@@ -20,7 +20,7 @@ REPEAT = timedelta(days=3)
 
 
 def notify(now: datetime) -> None:
-    """Send the administrators and the office a notice, and thus a mail, about each current operational problem.
+    """Send the administrators and the office a notice, and thus a mail, about each unexpected operational problem.
 
     A notice is repeated only after `REPEAT`. A problem that has ended is forgotten, so a recurrence is reported at
     once.

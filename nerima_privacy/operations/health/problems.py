@@ -43,9 +43,10 @@ class Problem:
 
 
 def problems(now: datetime) -> list[Problem]:
-    """Return all current operational problems, or [] if WATCH_OPERATION is off.
+    """Return the current operational problems, or [] if WATCH_OPERATION is off.
 
-    Takes one query, two on PostgreSQL, and a few more if the queue is behind.
+    A demo outside production reports no overdue backup or verification. Takes one query, two on PostgreSQL, and a few
+    more if the queue is behind.
     """
     if not settings.WATCH_OPERATION:
         return []

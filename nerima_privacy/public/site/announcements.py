@@ -11,9 +11,10 @@ from nerima_privacy.public.site import changes
 
 
 def announce_site_update(request: HttpRequest, actions: set[str]) -> None:
-    """After `actions` that affect the public site, add a warning message that the site needs a new upload.
+    """After `actions` that affect the public site, warn the user if exported files have changes to upload.
 
-    If no publication method has been chosen yet, the message asks for one instead.
+    After a publishing action, the success message is then reworded to say only that it was recorded. If something is
+    published but no publication method has been chosen yet, the warning asks for one instead.
     """
     if not actions & AFFECTING_THE_SITE:
         return

@@ -23,7 +23,10 @@ from registry.file_register.models import PersonalFileVersion
 
 
 def pages_with_deletions(export: SiteExport, changed: Set[str], setting: Setting) -> set[str]:
-    """Return the URLs among `changed` whose pages have had text deleted since the export."""
+    """Return the URLs among `changed` whose pages have had text deleted since the export.
+
+    The request guide and the parts shared by many pages are not examined.
+    """
     found: set[str] = set()
     if not changed:
         return found

@@ -11,7 +11,11 @@ from oversight.safeguards.board.tables import Table, day_cell
 
 
 def finding_tables(scope: Scope) -> Iterator[Table]:
-    """Yield a table of the Commission's findings that were open on any day of the scope's year, if there are any."""
+    """Yield a table of the Commission's findings that were open in the scope's year, if there are any.
+
+    It covers the matters received by `scope.day`, and the findings for the scope's departments or for no single
+    department.
+    """
     found = VisitFinding.objects.filter(
         Q(department=None) | Q(department__in=scope.departments), is_removed=False, matter__received_on__lte=scope.day
     ).exclude(improved_on__lt=fiscal_year.first_day(scope.year))

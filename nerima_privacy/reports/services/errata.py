@@ -27,8 +27,8 @@ def publish_errata(
 ) -> list[Erratum]:
     """Publish errata for the issued annual report of `year`, and return the new rows.
 
-    `chosen` are differences from `corrections`, and `typed` are entered by hand. `note` is public too, and `on` is
-    today.
+    `chosen` are differences from `corrections`, and `typed` are entered by hand. Those already published are skipped,
+    and DomainError is raised if none is left. `note` is public too, and `on` is today.
     """
     rules.require_action(actor, "publish_errata")
     report = _locked(year)

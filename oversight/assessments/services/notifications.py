@@ -22,7 +22,10 @@ _STEP = "assessment_step"
 
 @contextmanager
 def notifying_office(row: Assessment, on: date, actor: Actor) -> Iterator[None]:
-    """Wrap a write to an assessment or its report (評価書), and notify the office if it then has a new step to take."""
+    """Wrap a write to an assessment or its report (評価書), and notify the office if it then has a new step to take.
+
+    The actor is not notified, and nobody is if the system made the write.
+    """
     before = _step_of_the_office(row.pk, on)
     yield
     if (step := _step_of_the_office(row.pk, on)) == before:

@@ -42,7 +42,7 @@ def _remarks(row: Standing) -> str:
 
 
 class AssessmentPlanView(ListView):
-    """The assessment plan (評価計画管理書): all assessed works in order of their report number.
+    """The assessment plan (評価計画管理書): the assessed works as of the chosen day, in order of their report number.
 
     Each organ (実施機関) submits its own plan, so the organ is a filterable column.
     """

@@ -56,7 +56,8 @@ class _Record:
     def main(self) -> IndexedChange:
         """The audit trail row that best represents what one user action did to this record.
 
-        A plain save is used only if there is no other row, because a workflow step often saves its form first.
+        A workflow step is preferred to a plain save, because it often saves its form first. Incidental writes and mere
+        reorderings come last.
         """
         own = [
             row for row in self.rows if not (actions.is_incidental(row.action) or _changes_only_position(row))
@@ -177,7 +178,10 @@ class Operation:
 
     @property
     def has_other_subjects(self) -> bool:
-        """Whether the user action also changed records other than those that its title and `about` text describe."""
+        """Whether the user action also changed records other than those that its title and `about` text describe.
+
+        It is assumed to have done so if only some of its rows were loaded.
+        """
         others = [record for record in self._records[1:] if record.changes]
         if self.lead.register == _PROPOSAL:
             others = [record for record in others if record.first.register not in _SHEETS]
@@ -270,10 +274,9 @@ def with_contract_titles(operations: list[Operation]) -> list[Operation]:
 
 
 def former_texts_by_sequence(rows: Iterable[IndexedChange]) -> Formers:
-    """Return a dict from the sequence number of each audit trail row that creates a version to the replaced one's
-    texts.
+    """Return {sequence number: the replaced version's texts} for the audit trail rows that create a version.
 
-    Runs two queries for each register in which a row creates a version.
+    A version that replaces none is omitted. Runs up to two queries for each register in which a row creates a version.
     """
     firsts: dict[str, dict[int, int]] = defaultdict(dict)
     for row in rows:

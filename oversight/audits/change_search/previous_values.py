@@ -12,9 +12,10 @@ from oversight.audits.change_search.field_changes import indexed_fields
 
 
 def former_texts(register: str, keys: Collection[int]) -> dict[int, dict[str, str]]:
-    """Return {version id: {field label: text}} with the texts that each version in `keys` was copied from.
+    """Return {version id: {field label: text}} with the free texts that the versions in `keys` were copied from.
 
-    These are the texts of the version that it replaces, as they were when the new version was created.
+    These are the texts of the replaced version, as they were when the new version was created. A version that replaces
+    none is omitted.
     """
     history = apps.get_model(register).history
     replaced = history.filter(id=OuterRef("replaces_id"), history_date__lte=OuterRef("history_date"))

@@ -21,9 +21,10 @@ class OtherSearch(NamedTuple):
 
 
 def other_searches(query: QueryDict, keyword: str, accounts: Iterable[tuple[str, str]]) -> list[OtherSearch]:
-    """Return links that search for `keyword` as a user, an action or a field, for each of these that it matches.
+    """Return links that search for `keyword` as a user, an action or a field, where it matches one.
 
-    `accounts` are (username, name) pairs. The links keep the other filters in `query`.
+    `accounts` are (username, name) pairs. The links keep the other filters in `query`, and a filter that is already set
+    is not offered.
     """
     key = name_key(keyword)
     url = partial(query_string_with, query, q="", older="", newer="", page="")

@@ -34,7 +34,7 @@ class SystemRows:
 def system_rows(query: QueryDict, rows: QuerySet[IndexedChange]) -> SystemRows | None:
     """Summarize by day the rows that have no actor, or return None if there are none.
 
-    As in the result list, only the newest `COUNTED` rows are counted.
+    As in the result list, only the newest `COUNTED` rows are counted. At most `_DAYS` days are listed.
     """
     newest = rows.filter(actor=None).order_by("-sequence").values_list("written_at", "action_label")[: COUNTED + 1]
     zone = timezone.get_current_timezone()

@@ -107,7 +107,8 @@ class SheetHistory[Version: VersionModel]:
     def latest_line(self) -> MarginLine | None:
         """Return the history note of the most recently changed cell, preferring content that a person changed.
 
-        If one step changed several cells, the first on the sheet is returned.
+        If one step changed several cells, or no cell was ever changed, the first on the sheet is returned. Returns None
+        if there are no notes.
         """
         return max([*self.margin, *self.unprinted], key=self._recency, default=None)
 
@@ -126,7 +127,7 @@ class SheetHistory[Version: VersionModel]:
         return Panel(title, changes, original, remark, self._replies_in(line.key))
 
     def changed_panels(self) -> list[Panel]:
-        """Return the history details of every cell on the printed form that has a change or a reply, in form order."""
+        """Return the history details of the form's cells, then its unprinted fields, that have a change or a reply."""
         panels = [self.cell_panel(line) for line in [*self.margin, *self.unprinted]]
         return [panel for panel in panels if panel.lines or panel.replies]
 

@@ -21,7 +21,10 @@ class Reasons:
         self._of_filings = {version.pk: entry.filing_reason(version) for version in entry.versions}
 
     def of(self, edit: Edit) -> str:
-        """Return why a field of a register entry was edited, or "" if no reason was recorded."""
+        """Return why a field of a register entry was edited, or "" if no reason is found.
+
+        An edit of a returned draft (差戻し) is explained only by the reviewer's comments.
+        """
         step = edit.step
         if step.phase is None:
             return step.reason

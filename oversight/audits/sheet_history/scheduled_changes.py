@@ -12,10 +12,10 @@ _TRANSFER = "complete_activity_transfer"
 
 
 def read_scheduling_writes(writes: Sequence[Write], version: VersionModel) -> dict[Write, Write]:
-    """Return a dict from each change in `writes` that the system made on schedule to the write that scheduled it.
+    """Return a dict from the changes in `writes` that the system made on schedule to the scheduling writes.
 
     These are bulk updates of register entries (一括反映) and transfers to another department (移管). Runs no query if
-    there is none.
+    there is none. A change that cannot be traced to exactly one person is omitted.
     """
     automatic = [write for write in writes if write.person.pk is None and write.action in (_UPDATE, _TRANSFER)]
     if not automatic:

@@ -75,7 +75,10 @@ class Write:
         return {name for name in columns if getattr(self.before, name) != getattr(self.row, name)}
 
     def is_in_same_request(self, other: Write) -> bool:
-        """Return whether the same user made both writes in the same request, less than a minute apart."""
+        """Return whether the same user made both writes in the same request, less than a minute apart.
+
+        Two writes that have no request id count as being in the same request.
+        """
         is_same_request = self.person.pk == other.person.pk and self.request_id == other.request_id
         return is_same_request and abs(self.when - other.when) < _ONE_OPERATION
 

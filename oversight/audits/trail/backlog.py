@@ -68,6 +68,6 @@ def _queue() -> None:
 
 @task(queue_name=queues.INTERACTIVE, priority=-1)
 def index_more() -> None:
-    """Index one batch of changes and queue the next, so that a print job can run in between."""
+    """Index one batch of changes and queue the next, if any, so that a print job can run in between."""
     if indexing.catch_up():
         _queue()

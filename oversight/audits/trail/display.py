@@ -129,8 +129,9 @@ def _text(key: str, field: Any, row: Any, text: str, layouts: codes.Layouts) -> 
 
 
 def _layout_text_changes(label: str, before: Any, after: Any) -> list[Change]:
-    """Return a Change for each text that differs between two history rows of a layout, labelled as in the layout
-    editor.
+    """Return a Change for each text that differs between two history rows of a layout.
+
+    They are labelled as in the layout editor. One more Change stands for any difference in structure or formatting.
     """
     sheet = catalog.for_layout(after.code)
     new = {name: getattr(after, name) for name in ("code", *layout_parts.PRINTED)}
@@ -161,10 +162,10 @@ class StoredValues:
 
 
 def stored_values(trails: Iterable[Sequence[Any]], links: Iterable[Link]) -> list[StoredValues]:
-    """Return the raw values that each history row set, as signed in the audit trail, newest first.
+    """Return the raw values that the history rows set, as signed in the audit trail, newest first.
 
     `trails` has one sequence of history rows for each database row that makes up a record. Encrypted personal data is
-    omitted.
+    omitted, and so is a row without a readable entry in `links`.
     """
     by_row = {(link.table, link.row): link for link in links}
     found = [one for rows in trails if rows for one in _stored_values(rows, by_row)]

@@ -15,7 +15,10 @@ from nerima_core.history.chain import tables
 
 
 def changed_field(words: str) -> Q:
-    """Return a Q object for the indexed changes to a field whose model label or form label contains `words`."""
+    """Return a Q object for the indexed changes to a field whose model label or form label contains `words`.
+
+    It also matches changes to the lines of a list field whose name contains `words`.
+    """
     found = Q(fields__contains=words)
     for register, stored in sorted({(register, stored) for label, register, stored in _labels() if words in label}):
         found |= Q(register=register) & (Q(fields__startswith=f"{stored}\n") | Q(fields__contains=f"\n{stored}\n"))

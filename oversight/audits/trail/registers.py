@@ -131,5 +131,5 @@ def _table_labels() -> dict[str, str]:
 
 @cache
 def released_names() -> dict[str, str]:
-    """Return the name that exported files use for each model. These names stay the same when a model is renamed."""
+    """Return {model label: name} for the models whose name in exported files must stay as it was released."""
     return json.loads((settings.BASE_DIR / "fixtures" / "released-table-names.json").read_text(encoding="utf-8"))

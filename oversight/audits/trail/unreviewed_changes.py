@@ -39,7 +39,7 @@ _EARLIER = IndexedChange.objects.filter(
 def without_second_person(since: date, until: date) -> dict[str, list[IndexedChange]]:
     """Return the period's changes that no second person saw in the system, as a dict by kind, newest first.
 
-    Examples are self-approvals and approvals given on paper.
+    Examples are self-approvals and approvals given on paper. Each kind has at most `SHOWN` + 1 changes.
     """
     issues = Dispatch.history.filter(id=OuterRef("id"), history_id__lt=OuterRef("history_id"), status__in=IN_FORCE)
     issued = Q(status__in=IN_FORCE) & ~Exists(issues)
@@ -68,7 +68,8 @@ def without_second_person(since: date, until: date) -> dict[str, list[IndexedCha
 def without_procedure(since: date, until: date) -> dict[str, list[IndexedChange]]:
     """Return the period's changes that bypassed the filing procedure, as a dict by kind, newest first.
 
-    These are imports, including those run by a command, and direct registrations or changes.
+    These are imports, including those run by a command, and direct registrations or changes. Each kind has at most
+    `SHOWN` + 1 changes.
     """
     in_force = Q(valid_from__isnull=False)
     overwritten = reduce(or_, (_history_matches(model, in_force & Q(history_type="~")) for model in _VERSIONS))
@@ -118,7 +119,7 @@ def _last_actor(actions: str) -> Subquery:
 def _by_kind(since: date, until: date, kinds: Mapping[str, Q], among: Q) -> dict[str, list[IndexedChange]]:
     """Return the period's audit trail changes that match `among`, each under the first of `kinds` that it matches.
 
-    Each kind is limited to its newest `SHOWN` + 1 changes.
+    Each kind is limited to its newest `SHOWN` + 1 changes. A change beyond that limit may appear under a later kind.
     """
     rows = found({"since": since, "until": until}).filter(among).order_by("-written_at", "-sequence")
     listed: dict[str, list[IndexedChange]] = {}

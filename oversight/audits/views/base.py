@@ -9,7 +9,7 @@ LIST_PAGE = ("監査", "audit_list")
 
 
 def audits_with_parts() -> QuerySet[Audit]:
-    """Return all audits with their auditors prefetched as `team` and their findings (指摘事項) as `found`."""
+    """Return all audits, with their current auditors prefetched as `team` and uncancelled findings as `found`."""
     team = Prefetch("auditors", Auditor.objects.in_use().select_related("department__parent"), to_attr="team")
     found = Prefetch("findings", AuditFinding.objects.standing().select_related("item"), to_attr="found")
     return Audit.objects.select_related("department__parent").prefetch_related(team, found)

@@ -1,4 +1,7 @@
-"""Lists the individual obligations under each safeguards duty, with their states. A disabled duty has none."""
+"""Lists the individual obligations under the safeguards duties, with their states.
+
+`courses`, `checks` and `systems` return [] if their duty is disabled.
+"""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
@@ -100,7 +103,7 @@ def courses(scope: Scope) -> list[Course]:
 def trainees(scope: Scope, asked: Sequence[Course]) -> list[Trainee]:
     """Return a Trainee for each course in `asked` and each person on the scope's roster who must attend it.
 
-    A person who serves two sections is listed for each.
+    A person who serves two sections is listed for each. One without a staff number is omitted.
     """
     people = list(roster(scope).order_by("department", "number").values_list("department", "number", "name", "kind"))
     rows = CourseAttendance.objects.standing().filter(course__in=asked, number__in=roster(scope).values("number"))

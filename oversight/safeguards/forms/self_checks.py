@@ -18,7 +18,8 @@ from oversight.safeguards.services.self_checks import PROOF, ItemAnswer
 class AnswerForm(OptimisticLockForm):
     """The form for answering a self-check, with a reply, a remedial measure and a due date for each item.
 
-    Until the first save, the fields are prefilled from `earlier`: last year's answers by item id.
+    Until the first save, replies and measures are prefilled from `earlier`: last year's answers by item id. An answer
+    that has been remedied since is not copied.
     """
 
     def __init__(

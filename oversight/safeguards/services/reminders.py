@@ -26,7 +26,10 @@ _ACTION = "remind_safeguards"
 def remind_safeguards(
     plan: SafeguardPlan, *, departments: Collection[int], note: str, actor: Actor, on: date
 ) -> Reminded:
-    """Send a reminder to each of `departments` that has outstanding duties and was not yet reminded on that day."""
+    """Send a reminder to each of `departments` that has outstanding duties and was not yet reminded on that day.
+
+    A department with no clerk, head or IT staff is only named in the result. Raises DomainError if none is reminded.
+    """
     plan = locked(plan, actor, _ACTION)
     require_open(plan)
     rows = [row for row in board_of(plan.fiscal_year, on).rows if row.department.pk in departments and row.owed]
@@ -37,9 +40,9 @@ def remind_safeguards(
 
 
 def follow_up(now: datetime) -> None:
-    """Send each open safeguards plan's self-inspection to the sections that lack one, such as new ones.
+    """Send the self-check of each open safeguards plan that has one to the sections that lack it, such as new ones.
 
-    Runs nightly.
+    Runs nightly. Does nothing if the self-check feature is switched off.
     """
     municipality.current()  # a background job has not yet loaded which features are on
     if not features.is_on(Duty.SELF_CHECK):

@@ -50,7 +50,7 @@ def designate_staff(*, lines: Sequence[RosterLine], defaults: Mapping[str, Any],
 
 
 def overlap_warnings(rows: Sequence[Designation]) -> list[str]:
-    """Return warnings where the saved `rows` give one post to two people at once.
+    """Return warnings where the saved `rows` give one post to two people at once: up to five, then a count.
 
     This covers protection managers (保護責任者) and the municipality-wide posts. An overlap is not an error, because a
     municipality may appoint several. More often the predecessor's end date (解除日) was forgotten.

@@ -38,7 +38,10 @@ class YearMixin(PageMixin):
 
     @cached_property
     def year(self) -> int:
-        """The requested fiscal year, by default the current one. Raises Http404 for a future or unsupported year."""
+        """The requested fiscal year, or the current one if `?year=` is missing or invalid.
+
+        Raises Http404 for a future year, or an unsupported one in the path.
+        """
         present = fiscal_year.of(self.today)
         year = int(self.kwargs.get("year", YEAR.clean(self.request.GET.get("year", ""), self) or present))
         if not FIRST_DAY.year <= year <= present:

@@ -94,7 +94,8 @@ def visible_dependent_rows(user: User, activity: int, day: date) -> list[Depende
 def affected_departments(version: ActivityVersion, on: date) -> list[Department]:
     """Return the departments affected by abolishing the activity from `on`: its own, and those with dependent rows.
 
-    The rows are read as of the day before, so that an undo also reaches a department that has since ended its record.
+    The rows are read as of the day before `on`, or today if that is earlier, so that an undo also reaches a department
+    that has since ended its record.
     """
     rows = dependents_before_abolition(version.activity_id, on)
     return list(dict.fromkeys([version.department, *(one for rule, row in rows for one in rule.departments_of(row))]))

@@ -103,9 +103,10 @@ def _is_on(rule: Rule) -> bool:
 
 
 def of_user(user: User, day: date, trail: dict[int, Any] | None = None) -> list[Inconsistency]:
-    """Return the inconsistencies that the user sees, newest first.
+    """Return the inconsistencies that the user may see, newest first, dismissed ones included.
 
-    The office and auditors get those of all departments, and other users those of their own.
+    The office and auditors get those of all departments, and other users those of their own. Mere warnings, about rows
+    that have not taken effect, are left out.
     """
     departments = None
     if user.roles_today.isdisjoint({Role.OFFICE, Role.AUDITOR}):

@@ -337,8 +337,8 @@ class Implies(Shape):
     ) -> Iterator[tuple[Version, list[Version], str, str]]:
         """Yield (row, versions, key, name) for each register entry on which to test the field condition `sign`.
 
-        These are each row's related entries if `sign` has a `source`. Otherwise it is the row itself, with "" as key
-        and name.
+        If `sign` has a `source`, these are each row's related entries, without the ended ones unless `sign.outlasts`.
+        Otherwise it is the row itself, with "" as key and name.
         """
         if (source := sign.source) is None:
             yield from ((row, [row], "", "") for row in rows)

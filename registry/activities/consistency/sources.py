@@ -91,8 +91,8 @@ class RegisterSnapshot:
     def is_over(self, version: Version) -> bool:
         """Return whether a version that `entries` returned has ended, or is being terminated and so counts as ended.
 
-        The termination may be accepted or pending. A period that merely runs out may still be renewed, so it does not
-        count in advance.
+        The termination may be pending, or accepted and due within `NOTICE` (30 days). A period that merely runs out may
+        still be renewed, so it does not count in advance.
         """
         return version.valid_to is not None and (version.valid_to <= self.day or version.is_ending)
 

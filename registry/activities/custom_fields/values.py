@@ -98,7 +98,10 @@ def differences(before: FiledVersion, after: FiledVersion) -> list[Difference]:
 
 
 def search_texts(versions: Sequence[FiledVersion]) -> dict[int, dict[str, str]]:
-    """Return a dict from version pk to its custom field texts by label, for the search index."""
+    """Return a dict from version pk to its custom field texts by label, for the search index.
+
+    Versions without custom values are left out.
+    """
     filled = [version for version in versions if version.custom_values]
     if not filled:
         return {}

@@ -20,9 +20,10 @@ def source_of(entry: Logged) -> type[CopiedFactSource]:
 
 
 def state_digests(logged: Sequence[Logged]) -> list[str]:
-    """Return a digest of the current versions of each register entry in a bulk update's log.
+    """Return a digest of each logged register entry's versions, except withdrawn ones, as they are stored now.
 
-    An undo uses it to tell whether the entry has changed since. Takes one query for each register.
+    It covers their status, period, owner and copied fields. An undo of a bulk update uses it to tell whether the entry
+    has changed since. Takes one query for each register.
     """
     versions: dict[tuple[str, int], list[object]] = defaultdict(list)
     for source in {source_of(entry) for entry in logged}:

@@ -20,10 +20,10 @@ _ENTRIES: ResultCache[Found] = ResultCache()
 
 
 def outdated(today: date, sources: Iterable[type[CopiedFactSource]] = SOURCES, trail: Trail | None = None) -> Found:
-    """Return all register entries with outdated text, grouped by cause, such as a department's renaming.
+    """Return the register entries whose text is or will be outdated, grouped by cause, such as a renaming.
 
-    Those that the privacy office has already scheduled for an update or dismissed are included. The result is cached
-    and shared by all users.
+    Those that the privacy office has already scheduled for an update or dismissed are included; registers that are
+    switched off are not. The result is cached and shared by all users.
     """
     found: Found = {}
     trail = {} if trail is None else trail

@@ -51,7 +51,7 @@ class OutdatedCopies(TaskSource):
 
 
 def _saved_on(entries: list[OutdatedEntry]) -> date | None:
-    """Return the date of the last save in the tables from which the outdated register entries copied a fact.
+    """Return the date of the last save in the tables from which the first of the outdated entries copied a fact.
 
     It is used for a change that has no date of its own.
     """

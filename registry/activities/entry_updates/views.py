@@ -75,7 +75,7 @@ class StepView(ServiceFormView):
 
 
 class UpdateEntriesView(StepView):
-    """The page that applies one change, such as a reorganization, to all the register entries that it made outdated.
+    """The page that applies one change, such as a reorganization, to a selection of the entries that it outdated.
 
     `?cause=` selects the change, by default the first pending one. With `?ticked=0` no entry is preselected.
     """

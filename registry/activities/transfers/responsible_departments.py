@@ -15,8 +15,8 @@ from registry.filing.states import FilingStatus
 def owners_after_transfers(transfers: Sequence[ActivityTransfer]) -> dict[int, int]:
     """Return a dict from the ID of each department that has transferred the activity to that of its current owner.
 
-    `transfers` are the activity's completed transfers, oldest first. A department that never had the activity is not
-    among the keys, so it keeps what it has filed.
+    `transfers` are the activity's completed transfers, oldest first. The keys include those departments' predecessors
+    and successors, but not the current owner or its successors. Any other department keeps what it has filed.
     """
     if not transfers:
         return {}
@@ -38,16 +38,19 @@ def current_owner_map(activity: int) -> dict[int, int]:
 
 
 def owners_after_splits(activity: int) -> dict[int, int]:
-    """Return a dict from each split department that had the activity, and its predecessors, to the successor that got
-    it.
+    """Return a dict from each split predecessor of the activity's department, and their predecessors, to that
+    department.
 
-    That is the successor that has the activity today, or had it last. Keys and values are department IDs.
+    That is the department that has the activity today, or had it last. Keys and values are department IDs.
     """
     return owners_after_splits_by_activity([activity])[activity]
 
 
 def owners_after_splits_by_activity(activities: Collection[int]) -> dict[int, dict[int, int]]:
-    """Return, for each activity, a dict from its split former departments to the successor that got it; two queries."""
+    """Return, for each activity, a dict from its department's split predecessors, and theirs, to that department.
+
+    Takes two queries.
+    """
     split, ties = split_by(today := timezone.localdate())
     found: dict[int, dict[int, int]] = {activity: {} for activity in activities}
     if not split:

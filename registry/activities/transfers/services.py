@@ -60,7 +60,7 @@ class Dependents:
 
 
 def dependents(activity: int, source: Department, on: date, *, target: int | None = None) -> Iterator[Dependents]:
-    """Yield the rows that go with an activity's transfer, such as its files and records, one kind at a time.
+    """Yield a transferred activity's related rows, such as files, by kind, divided into those that go and stay.
 
     These are the rows of the department `source`, its predecessors and its successors, but not of `target`. Each kind
     is queried only when it is reached.

@@ -50,8 +50,8 @@ class UndoLog:
 def reverse(entries: Sequence[Mapping[str, Any]], write: WriteContext) -> None:
     """Restore the logged rows' previous values, last write first.
 
-    A text that was edited since is kept. Raises UndoBlocked if another logged value has changed, or if a row with
-    logged text has moved on to another status.
+    A text (`CharField`) that was edited since is kept. Raises UndoBlocked if another logged value has changed, or if a
+    row with logged text has moved on to another status, except withdrawn.
     """
     for entry in reversed(entries):
         row = _locked(apps.get_model(entry["model"]), entry["pk"])

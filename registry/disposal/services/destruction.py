@@ -21,7 +21,7 @@ ACTION = "decide_disposal"
 
 @transaction.atomic
 def destroy(item: DisposalItem, *, on: date, actor: Actor) -> None:
-    """Destroy the document's encryption key and its files that no other document uses, and mark the item disposed of.
+    """Destroy the document's encryption key, if any, and its files that no other document uses; mark it disposed of.
 
     The caller must have locked the disposal list.
     """

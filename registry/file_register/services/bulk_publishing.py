@@ -69,12 +69,12 @@ def digest(found: list[Candidate]) -> str:
 
 @write_lock.named_transaction("移行したファイルの一括公表")
 def publish_migrated_files(*, on: date, seen: str, actor: Actor, with_undecided: bool = False) -> list[PublicEntry]:
-    """Publish the imported personal data files that were never published, dated `on`; all or none.
+    """Publish, in one transaction, the imported personal data files that were never published, dated `on`.
 
-    Each goes into the public register that it belongs in. `seen` is the `digest` of the `candidates` as the user saw
-    them. A file whose count of persons is unknown is published only if `with_undecided` is true. Raises NotPermitted,
-    DomainError, or ValidationError for a future date or one on which a file could not have been published as it is
-    today.
+    Each goes into the public register that it belongs in, and one that cannot be published is skipped. `seen` is the
+    `digest` of the `candidates` as the user saw them. A file whose count of persons is unknown is published only if
+    `with_undecided` is true. Raises NotPermitted, DomainError, or ValidationError for a future date or one on which a
+    file could not have been published as it is today.
     """
     rules.require_action(actor, ACTION)
     refuse_ahead("on", on)

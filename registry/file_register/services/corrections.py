@@ -236,7 +236,7 @@ def _activity_undo_effects(version: ActivityVersion) -> Iterator[Effect]:
     """Yield the effects on files of undoing an activity's registration.
 
     Files registered with the activity are undone with it. Any other file that uses the activity blocks the undo of its
-    first version.
+    first version, unless it is still being filed and was drafted before that registration.
     """
     for file in version.companions.filter(status=FilingStatus.REGISTERED):
         for effect in corrections.registration_effects(FILES, file):

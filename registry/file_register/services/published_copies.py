@@ -18,8 +18,9 @@ from registry.filing.states import FilingStatus
 def preserve_published_text(row: PersonalFileVersion, write: WriteContext, fields: Sequence[str]) -> None:
     """Keep the public file register's text unchanged when the published version `row` is about to be edited.
 
-    It copies the stored `fields` to a new row and points the public entries to that copy. Call it before saving `row`.
-    If the text reverts to that of an earlier copy, the entries point to `row` again.
+    If the edit changes what is published, it copies the stored `fields` to a new row and points the public entries to
+    that copy. Call it before saving `row`. If the text reverts to that of an earlier copy, the entries point to `row`
+    again.
     """
     states = PublishedState.objects.filter(entry__file=row.file_id).select_related("version")
     published = {state.version for state in states}

@@ -58,8 +58,8 @@ def version_for(member: Member) -> Version:
 def plans_of(change: AbstractPlanChange, day: date) -> list[Plan]:
     """Return the scheduled starts and ends that a request to reschedule or cancel names, as now set for `day`.
 
-    `day` is the original date `change.day`, or the new date `change.on` for an undo. Raises PlanGone if one is no
-    longer scheduled so.
+    `day` is the original date `change.day`, or the new date `change.on` for an undo. For a cancellation, each is looked
+    up on the date stored with it, if any. Raises PlanGone if one is no longer scheduled so.
     """
     found = []
     for member in change.members:
@@ -75,7 +75,8 @@ def plans_of(change: AbstractPlanChange, day: date) -> list[Plan]:
 def require_unchanged(change: AbstractPlanChange) -> None:
     """Raise PlanGone if an entry has changed since the request to reschedule or cancel its start, change or end.
 
-    Changes to its versions, its dates and its department count.
+    What counts is a change to its starts and ends, a new submission of the version, or a move to another department. A
+    correction of its text, or a renaming or merger of its department, does not.
     """
     asked_at = _requested_at(change)
     for member in change.members:

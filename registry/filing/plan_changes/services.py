@@ -119,11 +119,11 @@ def submit_plan_change(
 ) -> AbstractPlanChange:
     """Submit a request to move `plan`, an accepted start or end date, to `on`; None cancels it (予定の変更の申請).
 
-    `chosen` are the keys of the other starts and ends to include. `last_days` gives, by plan key, the new ends of
-    records whose start moves. `is_duplicate` cancels the whole activity, file or record as filed twice. `written` is
-    the month that begins with `on`, if no exact day is known.
+    `chosen` are the keys of the other starts and ends to include; those that `actor` may not change are dropped.
+    `last_days` gives, by plan key, the new ends of records whose start moves. `is_duplicate` cancels the whole
+    activity, file or record as filed twice. `written` is the month that begins with `on`, if no exact day is known.
 
-    Raises DomainError, and whatever accepting the request today would raise.
+    Raises ValidationError or DomainError, also if the request could not be accepted today.
     """
     timeline = plan.timeline
     today = timezone.localdate()

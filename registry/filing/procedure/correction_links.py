@@ -49,8 +49,8 @@ def corrections(register: Register, user: User, shown: Any, registered: Sequence
 def undo_of_withdrawal(register: Register, user: User, versions: Sequence[Any]) -> list[tuple[str, str]]:
     """Return a list with the (label, URL) that restores an activity's or file's last withdrawn filing, or `[]`.
 
-    It is empty if `user` may not restore it, or a later change has overtaken it. `versions` are those that the user may
-    see, newest first.
+    It is empty if `user` may not restore it, a later change has overtaken it or is under way, the entry is abolished,
+    or a plan change (予定の変更) canceled it. `versions` are those that the user may see, newest first.
     """
     newest = next((one for one in versions if one.status == Status.REGISTERED), None)
     if versions[0].under_way or (newest and register.abolition(newest)[0]):

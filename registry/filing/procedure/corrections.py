@@ -202,7 +202,7 @@ def undo_abolition(version: Version, *, reason: str, actor: Actor, alone: bool =
 
 
 def withdraw_moved_version(move: Any, write: WriteContext) -> None:
-    """Withdraw a version that changed only the department, and extend the previous version over its period."""
+    """Withdraw a version that a transfer or the like created, and extend the previous version over its period."""
     move.refresh_from_db()
     replace_version(move, move.replaces, write)
 
@@ -231,7 +231,7 @@ def _unregister(register: Register, version: Any, moves: list[Any], copies: list
 def _origins(version: Any) -> Iterator[Any]:
     """Yield the earlier versions whose text this version of a register entry copied, newest first.
 
-    A version is such a copy if it changed only the responsible department.
+    A version is such a copy if a transfer, a reorganization or a bulk update created it (`moved`).
     """
     while version.moved:
         version = version.replaces

@@ -55,8 +55,9 @@ def versions_visible_to(versions: QuerySet, user: User) -> QuerySet:
 
 
 def _kept_comments(user: User, versions: Sequence[Any], shown: Version) -> list[Comment]:
-    """Return the reviewers' comments that need no answer (参考), on the `shown` version and on those
-    created after it.
+    """Return the reviewers' comments that need no answer (参考), on the `shown` version and on later ones.
+
+    "Later" means created after it. Only the comments that `user` may read are included.
     """
     return [
         comment

@@ -22,7 +22,10 @@ class OwnerChanged(DomainError):
 
 
 def require_same_owner(filing: TrackedModel, owner: Department) -> None:
-    """Raise OwnerChanged unless `owner` submitted the filing, or succeeds the department that did."""
+    """Raise OwnerChanged if a department other than `owner` last submitted or approved the filing.
+
+    It is not raised if `owner` succeeds that department, or if the two end up in the same successor.
+    """
     submissions = filing.history.filter(action__regex="^(submit|approve)_").order_by("-history_id")
     former = Department.objects.filter(pk=submissions.values("department")[:1]).exclude(pk=owner.pk).first()
     if former and set(successors_on(former, date.max)).isdisjoint(successors_on(owner, date.max)):

@@ -278,8 +278,8 @@ class Register(Timeline):
     def last_before_end(self, request: Any, on: date, write: WriteContext) -> Any:
         """Return the entry's last version, which the `request` for its abolition (廃止) will end on `on`.
 
-        Versions that a transfer or the like created on or after `on`, while the request was pending, are withdrawn
-        first.
+        If `on` arrived while the request was pending, the last versions that a transfer or the like created from `on`
+        onward are withdrawn first.
         """
         last = self.last(request)
         is_overtaken = last.moved and on <= last.valid_from and self.filed_on(request) < on <= timezone.localdate()

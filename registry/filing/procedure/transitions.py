@@ -1,6 +1,6 @@
 """The steps of a filing, which an activity and the files filed with it take together. A file may also go alone.
 
-Every function takes any part of a filing, and a step returns that part as it is stored.
+Every step takes any part of a filing, and returns that part as it is stored.
 """
 
 from datetime import date
@@ -88,7 +88,8 @@ def landing_url(version: RegisterVersion) -> str:
 def submit[Version: RegisterVersion](version: Version, *, actor: Actor, to: Status = Status.SUBMITTED) -> Version:
     """Submit (提出) the draft of an activity or file and the drafts that belong with it, setting their status to `to`.
 
-    Raises NotPermitted, or DomainError if a field that is required today is empty.
+    Raises NotPermitted, or DomainError if a field that is required today is empty. A request for abolition (廃止) is
+    not checked for empty fields.
     """
     version, parts = _locked(version, actor, "submit")
     for part in _permitted_parts(actor, "submit", parts, version):
@@ -240,8 +241,8 @@ def complete[Version: RegisterVersion](
 def _locked[Version: RegisterVersion](version: Version, actor: Actor, step: str) -> tuple[Version, list[Any]]:
     """Lock the activity and files that go through approval with `version`, the activity first.
 
-    Return `version` and the list of those that are still pending, all reloaded. Raises NotPermitted unless the actor
-    may take `step` on `version`.
+    Return `version` (reloaded if it is one of them) and the reloaded list of those that are still pending. Raises
+    NotPermitted unless the actor may take `step` on `version`.
     """
     found = parts_of(type(version)._default_manager.get(pk=version.pk))
     for part in found:

@@ -52,9 +52,10 @@ class EntrySheet:
 
 
 def note_earlier(lines: Sequence[SheetLine], label: str, texts: Mapping[str, str]) -> None:
-    """Attach to each changed line of a displayed official form its previous text from `texts`, under `label`.
+    """Attach to the changed lines of a displayed official form their previous text from `texts`, under `label`.
 
-    The text goes in the line's `earlier` list. Highlighting changes alone would not show text that was deleted.
+    The text goes in the line's `earlier` list. Highlighting changes alone would not show text that was deleted. Under
+    the label `BEFORE`, the line for the date of the change is skipped.
     """
     for line in lines:
         is_own_day = line.key == "changed_on" and label == BEFORE  # every change has its own date

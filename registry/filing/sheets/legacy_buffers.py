@@ -37,7 +37,7 @@ def buffers_of(user: User, editors: Iterable[str]) -> list[tuple[str, FormBuffer
 
 
 def unsaved_fields(buffer: FormBuffer, stored: BaseForm) -> list[tuple[str, str]]:
-    """Return (label, text) for each text field in the buffer whose input differs from the unbound form `stored`."""
+    """Return (label, text) for each non-blank text in the buffer that differs from the unbound form `stored`."""
     lines = []
     for box in json.loads(buffer.typed).get("fields", []):  # as static/js/buffer.js sends them
         name = box["key"].partition("=")[0]

@@ -132,7 +132,7 @@ class SheetLine:
     comments: list[PlacedComment] = field(default_factory=list)
     findings: list[tuple[Finding, FindingSpot]] = field(default_factory=list)
     inline: InlineField | None = None
-    is_minor: bool = False  # collapsed like a blank line, unless it has a comment, a finding or a change
+    is_minor: bool = False  # collapsed like a blank line, unless changed, incomplete or remarked on
 
     def is_named(self, name: str) -> bool:
         return name == self.key or name in self.names

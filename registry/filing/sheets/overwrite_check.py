@@ -28,10 +28,11 @@ class OtherVersion(DomainError):
 def version_to_change[Version: VersionModel](
     opened: Version, *, lock: int, starts_on: date | None, read_cell: Callable[[Version], object]
 ) -> Version:
-    """Return the register entry's version in force on `starts_on`, on which a change of one cell is to be based.
+    """Return the register entry's version on which a change of one cell from `starts_on` is to be based.
 
-    `opened` is the version whose cell the user edited, and `lock` its save counter at that time. Raises StaleEdit if it
-    was saved since, and OtherVersion if the version in force has other text in the cell.
+    That is the version in force on that day, or `opened` if the day is None. `opened` is the version whose cell the
+    user edited, and `lock` its save counter at that time. Raises StaleEdit if it was saved since, and OtherVersion if
+    the version in force has other text in the cell.
     """
     if lock != opened.serializable_value("lock"):
         raise StaleEdit(opened)

@@ -41,7 +41,10 @@ class FilingView(ServiceFormView):
 
 
 class HandOnView(FilingView):
-    """Base view that submits a draft to the head or the office. It raises DomainError while a comment is unanswered."""
+    """Base view that submits a draft to the head or the office.
+
+    It raises DomainError while a comment on the filing itself, or on a sheet that the user may edit, is unanswered.
+    """
 
     open_comments_message: str
 

@@ -71,8 +71,9 @@ class UnsignedContracts(RecordRule):
 
 
 class MissingConsents(RecordRule):
-    """A rule that finds contracts in force that require consent to subcontracting but lack a subcontractor's consent
-    date.
+    """A rule that finds contracts that require consent to subcontracting but lack a subcontractor's consent date.
+
+    It checks the versions in force that began within the past year.
     """
 
     code = "subcontract-consent"
@@ -197,7 +198,7 @@ class LeftSubcontractors(RecordRule):
 class DemandedReturns(RecordRule):
     """A rule that finds recently ended data sharing (外部提供) whose recipient must return or destroy the data.
 
-    The municipality demanded that of the recipient under 法第70条.
+    The municipality demanded that of the recipient under 法第70条. One-day and migrated provisions are ignored.
     """
 
     code = "demanded-return"

@@ -16,7 +16,10 @@ _COLUMNS = (
 
 
 def subcontracted_sheets(partner: Partner, user: User, day: date) -> list[OutsourcingVersion]:
-    """Return, of each contract, the last sheet begun by `day` that names the partner as a subcontractor."""
+    """Return, of each contract, the last sheet begun by `day` that names the partner as a subcontractor.
+
+    The partner's predecessors count too. Sheets that `user` may not view are left out.
+    """
     keys = {partner_key(name) for company in with_predecessors([partner]) for name in names_of(company)}
     begun = OutsourcingVersion.objects.filter(valid_from__lte=day, is_superseded=False).exclude(subcontracts=[])
     latest = {}

@@ -141,7 +141,8 @@ class RenewalsToApprove(TaskSource):
 class Inspections(TaskSource):
     """The task of inspecting a contractor on site.
 
-    It is always in the calendar, and becomes a task a month before it is due.
+    It is always in the calendar, and becomes a task a month before it is due, unless the contractor leaves before the
+    due date.
     """
 
     code = "inspections"
@@ -158,7 +159,7 @@ class Inspections(TaskSource):
     calendar = Calendar("inspections", "委託先の実地検査", 130)
     is_computed = True
     memo = code
-    kept_with = code  # only a write to an outsourcing invalidates the cached result
+    kept_with = code  # cached and refreshed apart from the app's other tasks
     queryset = models.OutsourcingVersion.objects.all()
 
     def read(self, rows: QuerySet) -> list[Inspection]:

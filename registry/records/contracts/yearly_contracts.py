@@ -95,7 +95,10 @@ def is_requested() -> Q:
 
 
 def undecided(records: Iterable[OutsourcingVersion], day: date) -> set[int]:
-    """Return the pks of the expiring `records` whose renewal or end has not yet been entered or decided."""
+    """Return the pks of the expiring `records` whose renewal or end has not yet been entered or decided.
+
+    The set is empty if the yearly renewal feature is switched off.
+    """
     if not features.is_on("renew_contracts"):
         return set()
     keys = [contract.record.pk for contract in expiring_contracts(records, day)]
@@ -135,7 +138,7 @@ def _running_out(day: date) -> QuerySet[OutsourcingVersion]:
 
 
 def runs_out_for_renewal(day: date) -> Q:
-    """Return a filter for outsourcings whose period ends soon and that are likely to be renewed.
+    """Return a filter for outsourcings whose period ends soon or has ended, and that are likely to be renewed.
 
     They are marked as renewing yearly or automatically, or have no such setting and end with the fiscal year.
     """
@@ -148,15 +151,19 @@ def runs_out_for_renewal(day: date) -> Q:
 
 
 def due(rows: QuerySet[OutsourcingVersion], day: date) -> list[Contract]:
-    """Return a Contract for each of `rows` that expires soon or has expired, earliest first, in one query.
+    """Return a Contract for those of `rows` that expire soon or have expired, earliest first, in one query.
 
-    `rows` should come from `renewal_candidates`.
+    `rows` should come from `renewal_candidates`. A row with no renewal setting counts only if it ends with a fiscal
+    year.
     """
     return expiring_contracts(rows.select_related("proposal__department__parent", "transferred_to__parent"), day)
 
 
 def expiring_contracts(records: Iterable[OutsourcingVersion], day: date) -> list[Contract]:
-    """Return a Contract for each already loaded record that expires soon or has expired, earliest first."""
+    """Return a Contract for the already loaded records that expire soon or have expired, earliest first.
+
+    A record with no renewal setting counts only if it ends with a fiscal year.
+    """
     found = [Contract(record, last) for record in records if (last := _last_day(record, day))]
     return sorted(found, key=lambda one: (one.last_day, one.record.activity_number, one.record.pk))
 
@@ -194,7 +201,7 @@ def contracts_of(department: Department, day: date) -> list[Contract]:
 
 
 def awaiting_renewal(record: RecordVersion, day: date) -> Contract | None:
-    """Return the Contract of the record's outsourcing if its yearly renewal (年度更新) is due, else None.
+    """Return the Contract of the record's outsourcing if its yearly renewal (年度更新) is on and due, else None.
 
     `record` may be any version of the outsourcing.
     """
@@ -365,7 +372,7 @@ def changes_of(lines: Iterable[RenewalLine], day: date) -> dict[int, list[Change
     """Return a dict from outsourcing record pk to the changes that approving the contract's renewal would make.
 
     These are the user's edits if the line has a draft version, and otherwise the automatic updates from
-    `coming_changes`.
+    `coming_changes`. Lines that are excluded or end their contract are omitted.
     """
     going_on = [line for line in lines if line.choice != RenewalChoice.END and not line.exclusion]
     found = coming_changes({line.record: line.starts_on for line in going_on if line.starts_on and not line.draft}, day)

@@ -12,7 +12,7 @@ from registry.records.sheets.kinds import KINDS, RecordKind
 
 
 def record_choices(user: User) -> list[ChoiceGroup]:
-    """Return, for each kind in use, the records that have not ended and have no change under way."""
+    """Return, for each kind in use, the records that the user may change: not ended, with no change under way."""
     if not rules.may(user, "revise_record"):
         return []
     return [(kind.label, _choices(kind, user)) for kind in KINDS.values() if features.is_on(kind.list_page)]

@@ -169,7 +169,8 @@ class ChangeForm(CellForm):
         """Relabel the start fields of a record's period so that they ask when the change takes effect, by default
         `day`.
 
-        Does nothing if the record's start is still in the future, so that the start stays in its field.
+        Does nothing if the record's start is still in the future and `day` is that start, so that it stays in its
+        field.
         """
         record = self.record
         if self.coming_start:

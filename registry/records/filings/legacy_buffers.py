@@ -14,10 +14,10 @@ from registry.records.sheets.kinds import kind_of
 
 
 def unsaved_text(user: User, record: RecordVersion) -> legacy_buffers.UnsavedText | None:
-    """Return the unsaved text that `user` left for the record in release 1.0.0's editor, or None if none is stored.
+    """Return the unsaved text that `user` left for the record in release 1.0.0's editor, or None.
 
-    Fields that match the saved record are omitted. That editor kept one temporary copy of the form, and a script
-    autosaved further input separately, so both are read.
+    That editor kept one temporary copy of the form, and a script autosaved further input separately, so both are read.
+    Without the temporary copy the result is None. Fields that match the saved record are omitted.
     """
     buffer = buffering.find(user, record)
     if buffer is None:

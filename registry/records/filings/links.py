@@ -13,10 +13,10 @@ def sheet_url(record: RecordVersion) -> str:
 
 
 def question_url(record: RecordVersion, **query: str) -> str:
-    """Return the URL of the form for the record's (記録票) fields that `query` selects (see
-    `question_groups.find_topic`).
+    """Return the URL of the form for the record's (記録票) fields that `query` selects.
 
-    For an accepted record, that page starts a change (変更).
+    See `question_groups.find_topic` for `query`. For an accepted record, that page starts a change (変更). For an end
+    (終了), it is the end's own form, and `query` is ignored.
     """
     if record.is_end:
         return part_url(record)

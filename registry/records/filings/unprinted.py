@@ -112,7 +112,10 @@ def _prints_sentence(record: RecordVersion, question: Question) -> bool:
 
 
 def _field_text(record: RecordVersion, name: str) -> str:
-    """Return the field's display text without the sentences generated from questionnaire answers, listed separately."""
+    """Return the field's display text without the sentences generated from questionnaire answers, listed separately.
+
+    An empty field of `CATEGORIES` (sensitive or My Number data) gives `UNCONFIRMED`.
+    """
     if is_empty(getattr(record, name)):
         return UNCONFIRMED if name in CATEGORIES else ""
     writers = [question for question in all_questions(record) if question.target(record) == name]

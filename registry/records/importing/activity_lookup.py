@@ -96,7 +96,10 @@ class ActivityLookup:
         return department_id in self._departments[business.activity_id]
 
     def nearest(self, text: str) -> list[str]:
-        """Return the labels of up to three activities whose names resemble `text`, the most similar first."""
+        """Return the labels of up to three activities whose names resemble `text`, the most similar first.
+
+        Once `_MOST_RANKED` different texts have been looked up, a new one gives `[]`.
+        """
         if text not in self._ranked and len(self._ranked) < _MOST_RANKED:
             keys = difflib.get_close_matches(name_key(text), self._by_label, n=3, cutoff=0.5)
             self._ranked[text] = [self.label(self._by_label[key]) for key in keys]

@@ -156,7 +156,10 @@ class End(Date):
     """A widget for a record's last day, which also accepts words that mean "no end"."""
 
     def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> PartialDate:
-        """Return the end date, or a blank date for an open-ended record."""
+        """Return the end date in the cell, or else that of a period in the start cell, or else a blank date.
+
+        Raises ValueError if the two differ.
+        """
         text = plain(value)
         if (rest := dates.open_end_note(text)) is not None:
             end = self.used(Read(BLANK, rest), draft)
@@ -264,7 +267,8 @@ class ActivityNameCell(_ActivityCell):
     def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> ActivityReference | None:
         """Return the activity that the cell names. For an empty cell, return the one found by number, or None.
 
-        Raises UnknownValueError if no activity or several have the name, or if the number is another activity's.
+        Raises UnknownValueError if no activity has the name, if several do and neither the row's number nor its
+        department decides, or if the number is another activity's.
         """
         text, standing = plain(value), draft.state.get(self.attribute)
         numbered: ActivityReference | None = draft.values.get(self.attribute)

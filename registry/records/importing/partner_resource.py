@@ -152,7 +152,8 @@ class PartnerResource(RegisterResource):
     def _means_another(self, draft: Draft) -> bool:
         """Return whether the row seems to describe a different partner from the one that its ID matches.
 
-        A new name counts as a renaming only if the row keeps the address, or lists the old name as a former one.
+        A new name counts as a renaming only if the row keeps the address, or has one of the partner's known names as
+        its name or as a former one.
         """
         changed = {change.column for change in draft.changes}
         if "名称" not in changed:

@@ -61,7 +61,10 @@ class RecordIndex:
         self._values: dict[tuple[Any, ...], Any] = {}
 
     def add(self, record: Any, value: Any) -> None:
-        """Index the record so that `find` returns `value` for it. A later duplicate replaces an earlier one."""
+        """Index the record so that `find` returns `value` for it. A later duplicate replaces an earlier one.
+
+        A record whose content fields are all blank is not indexed.
+        """
         frame, content = self._frame(record), content_keys(record)
         filled = tuple(content)
         self._filled[filled] = None

@@ -440,7 +440,8 @@ class RecordResource(RegisterResource):
     def _partner_messages(self, record: Any) -> Iterator[str]:
         """Yield a message on how the record's partner will be matched or registered, once for each spelling.
 
-        A new partner is also added to `self.partners`.
+        An undecided partner, or one that has its registered name, gets none. A new partner is also added to
+        `self.partners`, unless the name is not that of a single organization.
         """
         name = record.partner_name
         if record.partner_is_open or name in self.spellings:

@@ -41,7 +41,10 @@ def warn_of_duplicates(
 
 
 def _duplicate_links(record: RecordVersion, user: User) -> dict[str, str]:
-    """Return a dict from URL to label for the record's possible duplicates."""
+    """Return a dict from URL to label for up to `_NAMED` possible duplicates that `user` may view.
+
+    It is empty for a change (変更).
+    """
     if record.is_change:
         return {}
     kind = kind_of(record)

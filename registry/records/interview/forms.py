@@ -47,7 +47,8 @@ def _shown_fields(question: Question, record: RecordVersion, cell: str, only: st
     """Return the question's fields to show when the user edits one `cell` of a printed record, or the field `only`.
 
     A cell shows just the fields printed in it if the question is `separable` or those fields are all normally
-    collapsed, such as 責任者. The question on which activity provides the data is never split by cell.
+    collapsed, such as 責任者. A question with choices, or the one on which activity provides the data, is never split
+    by cell.
     """
     fields = question.sheet_fields(record)
     if only:
@@ -276,7 +277,8 @@ class PageForm:
     def _drop_contrary_choices(self, records: Sequence[RecordVersion]) -> None:
         """Remove the answer choices that a system linkage (電算結合) on or beside this record rules out.
 
-        These are "no system is used" and, if the linkage is to a cloud service, "nothing is stored".
+        These are "no system is used" and, if the linkage is to a cloud service, "nothing is stored". A choice that is
+        the stored answer stays.
         """
         if self.form.fields.keys().isdisjoint(["logs", "outage", "erasure"]):
             return

@@ -20,10 +20,10 @@ def may_end_a_linkage(contract: RecordVersion, records: Sequence[RecordVersion])
 
 
 def outlasting_linkages(records: Sequence[RecordVersion]) -> Iterator[tuple[LinkageVersion, date]]:
-    """Yield (linkage, contract's last day) for each system linkage with no end date whose service's contract has one.
+    """Yield (linkage, contract's last day) for the system linkages with no end whose service's contract has one.
 
-    A contract is skipped once the clerk has answered whether the two end together. That question is on the contract's
-    page, which the clerk does not revisit if the linkage is added later.
+    A contract is skipped if it has no answers at all, or once the clerk has answered whether the two end together. That
+    question is on the contract's page, which the clerk does not revisit if the linkage is added later.
     """
     for contract in records:
         if isinstance(contract, OutsourcingVersion) and contract.answers and not contract.answers.get("linkage_end"):

@@ -69,7 +69,8 @@ def _is_alike(record: RecordVersion, earlier: RecordVersion, question: Question)
 def shares_answer(record: RecordVersion, earlier: RecordVersion, question: Question) -> bool:
     """Return whether two sheets share one answer to the question.
 
-    They do if both are asked it, they concern the same partner, and their answers agree so far.
+    They do if both are asked it, they concern the same partner, and their answers agree so far. Sheets of one kind must
+    also pass `_is_alike`. For the question on the activity, sheets of different kinds may have different partners.
     """
     if not all(question in questions_of(one) and applies(question, one, ()) for one in (record, earlier)):
         return False
@@ -126,7 +127,7 @@ def sheets_sharing_answers(
 
 
 def questions_left(record: RecordVersion, records: Sequence[RecordVersion]) -> list[Question]:
-    """Return the questions for the record's page that no earlier sheet answers.
+    """Return the applicable questions for the record's page that no earlier sheet answers.
 
     Follow-up questions that an answer on the page may still reveal are included.
     """

@@ -14,7 +14,7 @@ LEFT_OPEN = "left_open"  # skipped: counts as unconfirmed (未確認), but no ce
 UNPRINTED = "unprinted"  # 未確認 that its cell does not print; earlier releases stored and printed UNCONFIRMED
 UNKNOWN = frozenset({UNCONFIRMED, LEFT_OPEN, UNPRINTED})
 CHOOSE = "選択してください。分からない場合は「未確認」を選択します。"
-EXTRA_CHOICES = {OTHER: "その他", UNCONFIRMED: "未確認"}  # added to the choices of every question
+EXTRA_CHOICES = {OTHER: "その他", UNCONFIRMED: "未確認"}  # added to a question's own choices
 
 
 def _code_of_label(key: str, label: str) -> str:

@@ -125,6 +125,7 @@ def _ask_about_renewal(request: SignedInRequest, source: RecordVersion | None) -
     """Return a page that suggests the yearly renewal (年度更新) if the contract being copied is due for it, else None.
 
     A copy is an additional contract. The next term of the same contract is a renewal, even with another company.
+    Returns None for a POST, or once the user has chosen to copy anyway (`?beside=`).
     """
     if source is None or request.method == "POST" or request.GET.get("beside") == request.GET["copy"]:
         return None

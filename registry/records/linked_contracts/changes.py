@@ -36,8 +36,8 @@ def add_paired_change(draft: RecordVersion, *, actor: Actor) -> PairSheet | None
     """Add to the draft's proposal a matching change of its paired record, unless it has one; return that change.
 
     A pair is the outsourcing contract and the system linkage (電算結合) for one service. A new change takes over the
-    draft's effective date, changed partner and shared end date. Returns None if there is no paired record or it has
-    ended by then. Raises DomainError.
+    draft's effective date, changed partner and shared end date. Returns None if there is no paired record, or if it has
+    ended by then and the two do not end together. Raises DomainError.
     """
     change = cast(PairSheet, lock_record(draft))
     records = change.proposal.records()
@@ -69,8 +69,8 @@ def add_paired_change(draft: RecordVersion, *, actor: Actor) -> PairSheet | None
 def sync_paired_dates(before: RecordVersion, *, actor: Actor) -> None:
     """After a draft change of a contract or system linkage is edited, copy its new dates to its paired record.
 
-    Only dates that the two shared are moved, and only within the same proposal. `before` is the draft as it was before
-    the edit.
+    Only dates that the two shared are moved, and a last day that the paired record still needs is filled in. Both must
+    be in the same proposal. `before` is the draft as it was before the edit.
     """
     if not (isinstance(before, PairSheet) and before.is_change):
         return
@@ -92,7 +92,7 @@ def sync_paired_dates(before: RecordVersion, *, actor: Actor) -> None:
 def end_together(one: PairSheet, other: PairSheet) -> bool:
     """Return whether one service's contract and system linkage end on the same day, or are both open-ended.
 
-    The linkage may also end with the current term of a yearly contract whose record continues.
+    If `one` is the contract, the linkage may also end with its current term although its record continues.
     """
     last_day = last_day_of(other)
     if last_day and last_day == _end_of_term(one):

@@ -27,8 +27,9 @@ class Linkages:
 def linkages_of(last_days: Mapping[OutsourcingVersion, date]) -> Linkages:
     """Return, for each contract, the system linkages (電算結合) for the same service in force on its last day.
 
-    A linkage that was imported or filed separately has no link to a contract yet. It is offered for renewal with the
-    contract if neither of the two has another match.
+    Those with a change or an end filed, or confirmed to end, are left out. A linkage that was imported or filed
+    separately has no link to a contract yet. It is offered for renewal with the contract if neither of the two has
+    another match.
     """
     found = Linkages()
     rows = list(_candidate_linkages(list(last_days)))

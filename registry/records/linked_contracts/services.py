@@ -17,9 +17,9 @@ _ACCEPTED = (*WAITING, *SETTLED)
 
 
 def pair_sheets(records: Sequence[RecordVersion], *, actor: Actor, action: str) -> None:
-    """Pair each computer link (電算結合) in `records` with the contract there that has the same partner and activity.
+    """Pair the computer links (電算結合) in `records` with the contract there that has the same partner and activity.
 
-    A link that matches two contracts is not paired.
+    A link that matches two contracts is not paired, nor are ends (終了). See `pair` for existing pairs.
     """
     sheets = [record for record in records if not record.is_end]
     contracts = [sheet for sheet in sheets if isinstance(sheet, OutsourcingVersion)]

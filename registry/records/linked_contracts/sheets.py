@@ -50,7 +50,8 @@ def are_of_one_service(contract: OutsourcingVersion, linkage: LinkageVersion) ->
 def is_active_pair(one: PairSheet, other: PairSheet, day: date) -> bool:
     """Return whether a paired contract and computer link (電算結合) still have the same outside party and department.
 
-    An undecided (未定) party matches any. The feature for the kind of `other` must also be switched on.
+    An undecided (未定) party matches any, and departments with the same successors count as one. The feature for the
+    kind of `other` must also be switched on.
     """
     has_one_partner = one.partner_is_open or other.partner_is_open or have_one_partner(one, other)
     return has_one_partner and _have_one_owner(one, other, day) and features.is_on(kind_of(other).code)
@@ -77,8 +78,8 @@ def paired_versions(record: RecordVersion) -> QuerySet:
 def paired_sheet(record: RecordVersion, day: date) -> PairSheet | None:
     """Return the computer link (電算結合) that is paired with a contract for the same service, or the reverse.
 
-    The result is its last version that has begun by `day`, or else its first. Returns None if there is no pair, or if
-    `is_active_pair` is false for it.
+    The result is the last of its accepted, non-superseded versions that has begun by `day`, or else the first. Returns
+    None if there is no such version, or if `is_active_pair` is false for it.
     """
     if not isinstance(record, PairSheet):
         return None
@@ -123,7 +124,7 @@ def paired_sheet_errors(other: RecordVersion) -> Iterator[None]:
 def tabs_of(record: RecordVersion, day: date) -> list[tuple[str, RecordVersion]]:
     """Return (label, version) for the contract and the computer link (電算結合) of the record's service, in that order.
 
-    Return [] if the record is not one of such a pair.
+    Return [] if the record is not one of such a pair, or if `is_active_pair` is false for it.
     """
     other = nearest_paired_sheet(record, day)
     if other is None:

@@ -10,10 +10,10 @@ Item = Mapping[str, str]
 
 
 def former_items(layout: Mapping[str, Any], answered: Collection[str]) -> list[Item]:
-    """Return the `answered` checklist items that the current layout lacks, with their text from an older default one.
+    """Return the `answered` checklist items that the current layout lacks but an older default layout has.
 
-    Each text gets the layout's `former_mark`, such as （旧項目）, as a prefix. Returns `[]` if the layout has no such
-    mark.
+    Each has its older text, prefixed with the layout's `former_mark`, such as （旧項目）. Returns `[]` if the layout
+    has no such mark.
     """
     wording = layout["wording"]
     if "former_mark" not in wording:

@@ -54,7 +54,8 @@ def _fill_items(section: Wording, lines: Sequence[str], waiting: dict[str, str],
     """Return a paper section's `lines` with each empty list item replaced by numbered data protection measures.
 
     `waiting` has the measures of each party, the municipality and its contract partner, and those used are removed from
-    it. The heading above an item says whose it is. If that party has none, the empty item stays for the clerk.
+    it. The heading above an item says whose it is. If that party has none, the empty item stays for the clerk. Without
+    a contract, the other text under the partner's heading is dropped.
     """
     filled = []
     side = _UNKNOWN

@@ -33,8 +33,9 @@ def new_partner(sheet: Sheet) -> Partner:
 def suggested_partner(sheet: Sheet) -> Partner | None:
     """Return the entry of the partner register to which the record is linked by default, such as its contractor.
 
-    The Partner is unsaved if the name is new. Return None if the partner is undecided (未定), or if a new name does not
-    look like a single organization.
+    An amendment that only renames its partner keeps the entry. Any other new name gives an unsaved Partner, or None if
+    it does not look like a single organization. Also return None if the partner is undecided (未定), or if the record
+    keeps the name of an unlinked version that it replaces.
     """
     if sheet.partner_is_open:
         return None

@@ -24,8 +24,8 @@ from registry.records.sheets.kinds import kind_of
 def change_details(partner: Partner, *, name: str, address: str, old_address: str, on: date, sheet: str = "") -> None:
     """Give the partner a new name or address and log the change as of `on`. Does not save.
 
-    The old name stays searchable. The partner's own address is replaced only if it is blank or equals `old_address`,
-    because a record may carry a branch's address.
+    A mere respelling or a first address is not logged. The old name stays searchable. The partner's own address is
+    replaced only if it is blank or equals `old_address`, because a record may carry a branch's address.
     """
     change = {"old_name": "", "new_name": "", "old_address": "", "new_address": ""}
     if name != partner.name:

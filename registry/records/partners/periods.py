@@ -89,7 +89,10 @@ def handover_of(sheet: Sheet) -> Sheet | None:
 
 
 def last_version_with_company(record: OutsourcingVersion) -> OutsourcingVersion:
-    """Return the contract's last version with the same company as `record`."""
+    """Return the contract's last version with the same company as `record`.
+
+    If that company never took the contract over, return the contract's last version.
+    """
     if record.valid_to is None:
         return record
     if period := period_containing(periods_of(record.outsourcing_id), record.pk):
@@ -116,7 +119,8 @@ def has_other_names() -> Exists:
 def company_periods(contracts: Iterable[int | None] | None = None) -> dict[int, list[CompanyPeriod]]:
     """Return a dict from outsourcing contract pk to the periods of its successive contractors, oldest first.
 
-    Contracts whose versions all have the same partner name are left out. `contracts=None` means all contracts.
+    Contracts with no accepted version, or with one partner name in all versions, are left out. `contracts=None` means
+    all contracts.
     """
     # Count the names instead of using `has_other_names`, which would compare each year's version of a contract with
     # every other year's.
@@ -156,9 +160,10 @@ def period_of_fact(periods: Sequence[CompanyPeriod], version: int | None, day: d
 
 
 def group_into_periods(versions: Sequence[Sheet]) -> list[CompanyPeriod]:
-    """Group all versions of one record, ordered by first day, into one period per successive company.
+    """Group the versions of one record, ordered by first day, into one period per successive company.
 
-    A company that wins its contract again keeps its period.
+    A company that wins its contract twice in a row keeps its period. The versions of a company that never took over are
+    left out.
     """
     line = [version for version in versions if version.valid_from and not version.is_superseded]
     periods: list[CompanyPeriod] = []

@@ -103,7 +103,8 @@ def _choices(sheet: Sheet, former: Sheet) -> list[tuple[str, str]]:
 def _may_name_third_partner(form: forms.BaseForm, sheet: Sheet, former: Sheet) -> bool:
     """Return whether the user changed the partner's name again in a draft that already replaces the accepted partner.
 
-    The draft's stored partner details, such as the address, may then belong to a different company.
+    The draft's stored partner details, such as the address, may then belong to a different company. Return False if the
+    user answered "same partner" or "added partner", or kept the earlier answer in a draft with no such details.
     """
     answer = form.data.get(FIELD)
     if _earlier_answer(sheet, former) != _STILL_ANOTHER or answer in (PartnerChange.SAME, _ADDED):
@@ -128,7 +129,10 @@ def add_correction_partner_question(form: forms.BaseForm, sheet: Sheet) -> None:
 
 
 def _add_same_partner_question(form: forms.BaseForm, sheet: Sheet, same: PartnerChange, help_text: str) -> None:
-    """Add a required "is this the same partner?" field after the name, if the form was submitted with a new name."""
+    """Add a required "is this the same partner?" field after the name, if the form was submitted with a new name.
+
+    A known name of the same partner is not new, nor is a change to or from undecided (未定).
+    """
     if not _has_new_name(form, sheet):
         return
     field = PartnerChangeField(

@@ -37,7 +37,8 @@ _YEAR = timedelta(days=365)
 class UnlinkedProviders(RecordRule):
     """A check that finds out-of-purpose uses (目的外利用) not linked to the registered activity that supplies the data.
 
-    Such a use is missing from that activity's pages.
+    Such a use is missing from that activity's pages. Migrated uses are skipped, as are those whose supplying department
+    has no numbered activity.
     """
 
     code = "unlinked-provider"
@@ -68,9 +69,10 @@ register(UnlinkedProviders, OUT_OF_PURPOSE)
 
 @register
 class PlannedFiles(Rule):
-    """A check that finds proposals whose planned personal information file must be published but is not registered.
+    """A check that finds proposals whose planned personal information file is still not registered.
 
-    A file whose registration is still a draft counts as registered, because it has a to-do of its own.
+    Only a file with enough persons to require publication counts, and proposals dated a year or more ago are skipped. A
+    file whose registration is still a draft counts as registered, because it has a to-do of its own.
     """
 
     code = "planned-file"

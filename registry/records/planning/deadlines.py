@@ -38,7 +38,7 @@ SCHEDULES: list[Schedule] = []  # filled by the councils app, which this app may
 class Deadline:
     """A submission deadline with the sentences that explain it.
 
-    `day` is None if the stored data do not determine it.
+    `day` is None if the stored data do not determine it, or if the start date is missing or has passed.
     """
 
     day: date | None

@@ -12,7 +12,10 @@ from registry.records.states import Status
 
 
 def deadline_of(records: Sequence[RecordVersion], deadlines: Deadlines) -> Deadline | None:
-    """Return the submission deadline for the records' earliest start date, or None if none has a start date."""
+    """Return the submission deadline for the records' earliest start date, or None if none has a start date.
+
+    The start date of a version that ends a record (終了) is ignored.
+    """
     starts = [getattr(record, start_field(record)) for record in records if not record.is_end]
     first = min((start for start in starts if start.start), key=lambda start: start.start, default=None)
     if first is None:

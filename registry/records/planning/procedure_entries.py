@@ -40,7 +40,7 @@ def activity_entries(versions: Sequence[ActivityVersion]) -> list[ProcedureEntry
 def file_entries(activity: Activity, proposal: Proposal, user: User) -> list[ProcedureEntry]:
     """Return entries for the activity's personal files that were created after the proposal and that `user` may view.
 
-    An older file cannot be the new file that the proposal plans.
+    An older file cannot be the new file that the proposal plans. Abolished, withdrawn and migrated ones are left out.
     """
     linked = PersonalFileVersion.objects.serving(activity.pk).filter(file__abolished_on=None, is_migrated=False)
     rows = rules.permitted(linked.exclude(status=FilingStatus.WITHDRAWN), user, "view_personalfileversion")

@@ -143,7 +143,8 @@ def _prefilled(
 def open_sheets(plan: Plan) -> list[tuple[str, str]]:
     """Return (label, advice) for the outsourcing and system linkage records that the planned use of data may also need.
 
-    A kind is listed if the question that decides it was left unanswered.
+    A kind that is switched on and not yet in the plan is listed if its deciding question was left blank or answered
+    "unknown".
     """
     questions = [
         (
@@ -202,7 +203,10 @@ def reviewed_procedures(proposal: Proposal, records: Sequence[RecordVersion], us
 
 
 def persons_of(record: RecordVersion) -> PersonRange:
-    """Return the range of persons for the record's volume (件数・人数), or UNKNOWN if it counts households or cases."""
+    """Return the range of persons for the record's volume (件数・人数).
+
+    Return UNKNOWN if the volume is missing or too vague, or if it counts households or cases.
+    """
     count = band_of(record.volume if hasattr(record, "volume") else questions()["persons"].words(record))
     if count is None or count.unit not in ("人", ""):
         return UNKNOWN
@@ -218,7 +222,7 @@ def procedure_reminders(
     """Return the further procedures that a proposal's page reminds the department to carry out.
 
     These are registering an unregistered activity and, if they are or may be needed, registering a personal file and
-    assessing the use of My Number data.
+    assessing the use of My Number data. A withdrawn, rejected or migrated proposal has none.
     """
     if proposal.status in (Status.WITHDRAWN, Status.REJECTED, Status.MIGRATED):
         return []

@@ -60,9 +60,10 @@ def start_registration_url(proposal: Proposal, name: str) -> str:
 
 
 def unlinked_groups(proposal: Proposal, records: Sequence[RecordVersion], actor: Actor) -> list[UnlinkedGroup]:
-    """Return the records that lack their activity link or number, grouped by activity with its candidate matches.
+    """Return the records that still need their activity link or number, grouped by activity with candidate matches.
 
-    Groups follow the order of the records. It takes one query, or none if every record is linked.
+    `_needs_activity_link` says which do. A linked record is left out if its activity is abolished or hidden from
+    `actor`. Groups follow the order of the records. It takes one query, or none if no record needs either.
     """
     groups: dict[tuple[int | None, str, str], list[RecordVersion]] = defaultdict(list)
     for record in filter(_needs_activity_link, records):
@@ -86,9 +87,10 @@ def unlinked_groups(proposal: Proposal, records: Sequence[RecordVersion], actor:
 
 
 def _needs_activity_link(record: RecordVersion) -> bool:
-    """Return whether the record still lacks the foreign key to its business activity, or that activity's number.
+    """Return whether the record still needs the foreign key to the business activity that it names, or its number.
 
-    A change (変更) with no effective date yet does not: it gets the link from the version that it replaces.
+    A withdrawn, rejected, migrated or expired version does not, nor does an end (終了). Nor does a change (変更) with
+    no effective date yet: it gets the link from the version that it replaces.
     """
     is_over = record.valid_to is not None and record.valid_to <= timezone.localdate()
     if record.status in _CLOSED or is_over or record.is_end or (record.is_change and record.valid_from is None):
@@ -113,7 +115,8 @@ def _candidates(sheet: RecordVersion, versions: list[ActivityVersion], proposal:
 def awaits_department(today: date) -> Q:
     """Return a filter for proposals past the draft stage with a record whose activity the department must register.
 
-    Such a record has no activity link, and no registration started from the proposal is in progress.
+    Such a record has no activity link, and no registration started from the proposal is in progress. Withdrawn,
+    rejected, migrated and expired records do not count, nor do ends (終了) and changes (変更) with no effective date.
     """
     under_way = ActivityVersion.objects.filter(status__in=UNDECIDED, activity=OuterRef("new_activity"))
     waits = Q(activity=None, ends_on=None) & (Q(replaces=None) | Q(valid_from__isnull=False))

@@ -56,7 +56,7 @@ class LateFiling:
 
 
 def late_filing(proposal: Proposal, records: Iterable[RecordVersion]) -> LateFiling | None:
-    """Return a LateFiling of the `records` that began before submission, or None if none did. Makes no query."""
+    """Return a LateFiling of the `records` that `is_late` finds began before submission, or None. Makes no query."""
     late = [record for record in records if is_late(record, filed_on(proposal))]
     return LateFiling(proposal, late) if late else None
 
@@ -67,7 +67,11 @@ def filed_on(proposal: Proposal) -> date:
 
 
 def is_late(record: Any, filed: date) -> bool:
-    """Return whether the record began before the filing date `filed`. Ends and migrated records are never late."""
+    """Return whether the record began before the filing date `filed`.
+
+    Ends and migrated or withdrawn records are never late. Nor is an unsubmitted change that starts no later than the
+    version it replaces.
+    """
     start = start_of(record)
     if record.is_end or record.status not in (*_FILED, *_UNFILED) or start.start is None:
         return False

@@ -212,7 +212,7 @@ class ProposalProgress:
         return Step("承認依頼", note="所管課の担当が依頼します。", links=checks)
 
     def _submission(self) -> list[Step]:
-        """Return the completed submission steps.
+        """Return the completed submission steps, or [] for a proposal made by an entry update (一括反映).
 
         A head who filed their own proposal has no request or approval step.
         """

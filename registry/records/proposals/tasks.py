@@ -205,7 +205,8 @@ class ProposalDrafts(Proposals, Drafts):
     def tasks(self, items: list[WithAnnotations[Proposal, _Arrival]]) -> list[Task]:
         """Build a home page task for each draft proposal.
 
-        Once a draft is a week old, its task's target date is the proposal's submission deadline (提出期限), if known.
+        Once a draft is a week old, its task's target date is the proposal's submission deadline (提出期限), if that is
+        known and has not passed.
         """
         days = upcoming_deadlines([row for row in items if self._has_had_its_week(row)], self.day)
         tasks = []

@@ -12,7 +12,10 @@ _EXAMPLE = re.compile(r"(?<=例：)\d{4}-\d\d")
 
 
 def is_model_ward() -> bool:
-    """Return whether this municipality is the model ward, whose ordinance and minutes the built-in texts cite."""
+    """Return whether this municipality is the model ward, whose ordinance and minutes the built-in texts cite.
+
+    A municipality with no name set counts as the model ward.
+    """
     return municipality.last_read().name in {"", MODEL_WARD}
 
 

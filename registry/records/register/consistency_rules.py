@@ -172,8 +172,8 @@ def _records(kind: RecordKind, here: str = "activity", there: str = "activity") 
 def _handled_sensitive(source: RelatedVersions) -> Answer:
     """Return the check condition that an activity handles sensitive data because a record of it in `source` says so.
 
-    This holds after the record ends too, because the activity keeps the data. But if the activity declared such data
-    then or later, its later "no" (なし) is trusted.
+    This holds after the record ends too, because the activity keeps the data, unless it ended by `SENSITIVE_SINCE`. But
+    if the activity declared such data then or later, its later "no" (なし) is trusted.
     """
     declared = ActivityVersion.objects.filter(
         activity=OuterRef(source.there), has_sensitive=True, valid_to__gte=OuterRef("valid_to")

@@ -168,7 +168,8 @@ def with_predecessors(partners: Iterable[Partner]) -> list[Partner]:
 def related_name_keys(record: Any) -> set[str]:
     """Return the normalized current and former names of the record's partner and of the partners related to it.
 
-    Partners are related if their chains of successors, as after a merger, end in the same partner. It takes one query.
+    Partners are related if their chains of successors, as after a merger, end in the same partner. A record without a
+    partner link gets an empty set, unless it names a renamed or related partner. It takes one query.
     """
     book = _partner_index([record.partner_id])
     line = list(with_successors(book.by_pk.get(record.partner_id) or book.find(record.partner_name), book))
@@ -191,7 +192,8 @@ def records_with_partners(kind: RecordKind, partners: Collection[Partner]) -> Qu
 def records_moved_to_successors(partner: Partner) -> list[QuerySet[RecordVersion]]:
     """Return the records that switched from `partner` to a company that succeeded it, one QuerySet per record type.
 
-    The record itself, or the version that it replaces, named `partner` before.
+    The record itself, or the version that it replaces, named `partner` before. Withdrawn and rejected versions and ends
+    (終了) are left out.
     """
     later, found = [one for one in with_successors(partner) if one != partner], []
     for kind in (one for one in KINDS.values() if one is not OUT_OF_PURPOSE):
@@ -205,7 +207,10 @@ def records_moved_to_successors(partner: Partner) -> list[QuerySet[RecordVersion
 
 
 def records_with_current_name(partner: Partner) -> list[QuerySet[RecordVersion]]:
-    """Return one QuerySet per kind of the records that show the partner's current name, in any spelling."""
+    """Return one QuerySet per kind of the records that show the partner's current name, in any spelling.
+
+    Withdrawn and rejected versions and ends (終了) are left out.
+    """
     found = []
     for kind in (one for one in KINDS.values() if one is not OUT_OF_PURPOSE):
         rows = records_with_partners(kind, [partner]).filter(ends_on=None).exclude(status__in=_GIVEN_UP)

@@ -25,8 +25,8 @@ def entry_sheet(
 ) -> EntrySheet:
     """Build the on-screen view of a record's printed form (記録票), with the answers that it omits listed below.
 
-    `confirm_url` is where the reader can settle whether the record has a category of data, if that is still unconfirmed
-    (未確認).
+    An end (終了) gets no such list. `confirm_url` is where the reader can settle whether the record has a category of
+    data, if that is still unconfirmed (未確認).
     """
     entry = EntrySheet(record, chapters, tables=row_tables(record))
     entry.read(kind_of(record).sheet_code, version_before(record) if marks_change else None)
@@ -53,10 +53,10 @@ def _fields(record: RecordVersion, printed: dict[str, str], confirm_url: str) ->
 
 
 def _choices(record: RecordVersion, printed: Collection[str]) -> Iterator[SheetLine]:
-    """Yield a line for each of the record's multiple-choice answers that appears nowhere else on its page.
+    """Yield lines for the record's multiple-choice answers that appear nowhere else on its page.
 
-    An answer that generates a sentence is already shown in that sentence's field. An "unconfirmed" (未確認) answer
-    generates none.
+    Questions marked `per_filing` are skipped. An answer that generates a sentence is already shown in that sentence's
+    field. An "unconfirmed" (未確認) answer generates none.
     """
     for question in all_questions(record):
         is_known = stored_answers.UNKNOWN.isdisjoint(question.answer(record))

@@ -21,8 +21,9 @@ _SINGLE_USE = timedelta(days=31)
 class LapsedRecords(RecordRule):
     """A consistency rule that finds records that expired on March 31 with "will the work continue?" unanswered.
 
-    That question disappears from the home page on April 1, just when a new clerk arrives. Contracts have their own
-    rules.
+    That question disappears from the home page on April 1, just when a new clerk arrives. The rule applies from April
+    to June, and skips records that were filed anew, lasted at most 31 days, or have no activity in force. Contracts
+    have their own rules.
     """
 
     label = "年度末で満了"

@@ -45,8 +45,8 @@ _FROM_REGISTERS = NAMES - {"activity_number"} | {"partner_name", "partner_addres
 def outdated(sheets: Sequence[RecordVersion], day: date, moment: datetime = NOW) -> list[Values]:
     """Return, for each record, {field: new value} for the values that it copied from a source that has since changed.
 
-    The sources are other registers and earlier versions. The records are all of one kind, and may be unsaved. Only data
-    entered by `moment` counts. It takes at most five queries.
+    The sources are other registers and earlier versions. The records are all of one kind, and may be unsaved. One for
+    which `first_day` is None gets {}. Only data entered by `moment` counts. It takes at most five queries.
     """
     firsts = [first_day(sheet, day) for sheet in sheets]
     if not any(firsts):
@@ -110,8 +110,8 @@ def retitled(title: object, old: object, new: object) -> str:
 def first_day(sheet: RecordVersion, day: date) -> date | None:
     """Return the record's first day, as of which its copied values are checked, or None if it is not checked.
 
-    An end record is not checked, nor is an undecided one that began over a year before `day`, unless it has an
-    effective date.
+    Without an effective date, a record is not checked if it is an end, has no start date, or began over a year before
+    `day`.
     """
     first: date | None = None if sheet.is_end else kind_of(sheet).period(sheet)[0]
     return sheet.valid_from or (first if first and first > day - RECENT else None)
@@ -252,7 +252,7 @@ class _Sources:
         reorganizations.
 
         `filed` is the id of the department on the record, and `versions` are those of its activity. Return None if the
-        department was abolished, or was split and no activity decides the successor.
+        department was abolished without a successor, or was split and no activity decides the successor.
         """
         ties = self.successions.all_at(self.successions.rows, moment)
         if not self._line({filed}, ties).isdisjoint(one.department_id for one in versions):

@@ -22,8 +22,9 @@ from registry.records.sheets.values import has_change_line
 def update_period_began(change: RecordVersion) -> None:
     """Set `period_began` on a mid-period change to a record (記録票): the day that its running period began.
 
-    The day comes from the version that the change replaces. Does not save. Call it after the change's date, its company
-    or that version has changed.
+    The day comes from the version that the change replaces. It is blank if that period is over, the company changes, or
+    the layout has no line for the change's date. Does not save. Call it after the change's date, its company or that
+    version has changed.
     """
     if isinstance(change, WithPeriod) and change.change_kind == ChangeKind.DATED:
         change.period_began = _running_start(change, change.period_from or change.continues_from)

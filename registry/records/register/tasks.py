@@ -24,9 +24,9 @@ AHEAD = 366  # how many days ahead the calendar shows the ends of periods
 
 
 class Endings(TaskSource):
-    """To-dos that ask a department whether each of its records (記録票) whose period ends soon will continue.
+    """To-dos that ask a department whether its records (記録票) whose period ends soon will continue.
 
-    No page lists them all.
+    Those that the yearly renewal (年度更新) covers are left to its to-do. No page lists them all.
     """
 
     kind: RecordKind

@@ -30,8 +30,9 @@ def _goes_on(day: date) -> Q:
 class MissingSheets(RecordRule):
     """A rule that finds accepted records whose answer `choice` calls for a record of kind `called` that is missing.
 
-    Only the selected choice counts. The keywords that the pre-submission check F13 looks for are a hint for a reader,
-    and would raise false alarms here.
+    A record is skipped if it has ended, or if the pre-submission check F13 was answered on one of its proposals. Only
+    the selected choice counts. The keywords that F13 looks for are a hint for a reader, and would raise false alarms
+    here.
     """
 
     label = "必要な記録票なし"
@@ -85,7 +86,7 @@ class MissingSheets(RecordRule):
     def _sheets(self, day: date) -> QuerySet:
         """Return the records of the required kind that have not ended by `day`.
 
-        Drafts count, as they have their own task.
+        Drafts count, as they have their own task. Withdrawn, rejected, cancelled and superseded versions do not.
         """
         sheets: QuerySet = self.called.model.objects.filter(_goes_on(day)).order_by()
         return sheets.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED])

@@ -23,7 +23,10 @@ def activity_of(record: RecordVersion) -> ActivityVersion | None:
 
 
 def values_from(activity: ActivityVersion | None, record: RecordVersion) -> dict[str, object]:
-    """Return the activity's start date and number of persons as values for those fields that the record lacks."""
+    """Return the activity's start date and number of persons as values for those fields that the record lacks.
+
+    The start date is offered only if it is still to come or at most 31 days ago.
+    """
     if activity is None:
         return {}
     kind = kind_of(record)

@@ -7,7 +7,7 @@ from registry.records.review.checks.items import Item, missing, read_items, rece
 def with_received(items: str, linkage: LinkageVersion) -> str:
     """Return a contractor's list of data items, adding any missing ones that a system linkage (電算結合) only receives.
 
-    They go on a new line. An empty list stays empty.
+    They go on a new line. An empty list stays empty, and nothing is added if the linkage lists no sent items.
     """
     lacking = missing(_only_received(linkage), read_items(items).all)
     if not items or not lacking:
@@ -16,7 +16,10 @@ def with_received(items: str, linkage: LinkageVersion) -> str:
 
 
 def without_received(items: str, linkage: LinkageVersion) -> str:
-    """Return a contractor's list of data items without those that a system linkage (電算結合) only receives."""
+    """Return a contractor's list of data items without those that a system linkage (電算結合) only receives.
+
+    Nothing is removed if the linkage lists no sent items.
+    """
     received = _only_received(linkage)
     lines = []
     for line in items.split("\n"):

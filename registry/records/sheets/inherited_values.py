@@ -35,9 +35,9 @@ def earlier_of_another_kind(record: RecordVersion, records: Sequence[RecordVersi
 
 
 def carried_values(record: RecordVersion, source: RecordVersion) -> dict[str, Any]:
-    """Return values from `source` for the empty fields of `record`, in the order of its sheet.
+    """Return values from `source` for those empty fields of `record` that can inherit one, in the order of its sheet.
 
-    Partner values are not taken if `source` names a different partner.
+    Partner or activity values are not taken if `record` already names a different partner or activity.
     """
     fields = dict(_OF_THE_PLAN)
     for name, group in (("activity_name", _OF_THE_BUSINESS), ("partner_name", _OF_THE_PARTNER)):
@@ -62,8 +62,9 @@ def carried_values(record: RecordVersion, source: RecordVersion) -> dict[str, An
 
 
 def corresponding_value(source: RecordVersion, record: RecordVersion, name: str) -> object:
-    """Return the value on `source` that corresponds to the field `name` of `record`, or None if it has
-    no such field.
+    """Return the value on `source` that corresponds to the field `name` of `record`, or None if it has no such field.
+
+    The end dates of a contract and a system linkage (電算結合) do not correspond.
     """
     if name == "items" and isinstance(source, LinkageVersion) and isinstance(record, OutsourcingVersion):
         return with_received(source.provided_items, source)

@@ -46,7 +46,9 @@ class AnsweredEnds(RecordRule):
             yield misfit
 
     def _answers(self) -> QuerySet:
-        """Return a subquery of the record's survey rows that give an end date, ignoring draft answer sheets."""
+        """Return a subquery of the record's in-scope survey rows that give an end date, ignoring draft
+        answer sheets.
+        """
         rows = SurveyRow.objects.filter(**{self.kind.identity: OuterRef(self.kind.identity)})
         return rows.filter(ended_on__isnull=False, in_scope=True).exclude(sheet__status=SheetStatus.DRAFT).order_by()
 

@@ -15,7 +15,7 @@ from nerima_core.history.casekeys import CaseKey, WardKeyMissing, bind_ward_keys
 class Command(BaseCommand):
     """Command that generates a key for `CASE_KEYS`, re-encrypts the case keys, or accepts the loss of an earlier key.
 
-    Exit codes: 0 on success, 1 if a case key cannot be decrypted.
+    Exit codes: 0 on success; 1 if `rewrap` cannot decrypt something, or if `accept` lacks a key that it needs.
     """
 
     help = "CASE_KEYS の鍵を作成します（new）。案件の鍵を先頭の鍵で再暗号化します（rewrap）。"

@@ -43,8 +43,8 @@ class Command(BaseCommand):
     def handle(self, *args: Any, folder: Path | None, to: list[str] | None, **options: Any) -> None:
         """Check the installation, make a backup and run the upgrade, or resume an interrupted one.
 
-        Prints each step as it begins, the rollback instructions even on failure, and finally the operator's remaining
-        work.
+        With `--check`, it stops after the checks. Prints each step as it begins, the rollback instructions even if a
+        step fails, and finally the operator's remaining work.
         """
         recipients = to or list(filter(None, [settings.BACKUP_KEY]))
         if not recipients and is_production():
@@ -74,7 +74,10 @@ class Command(BaseCommand):
         self._say(f"運用担当者の残りの作業：{left or 'ありません。'}\nサービスを起動してください。")
 
     def _back_up(self, folder: Path | None, recipients: list[str], rehearse: bool) -> str:
-        """Make the pre-upgrade backup, and return the rollback instructions to show the operator."""
+        """Make the pre-upgrade backup, and return the rollback instructions to show the operator.
+
+        If the tables are already this release's, return a note that a rollback needs an earlier backup.
+        """
         try:
             with progress.stage("更新前のバックアップ", self._say):
                 keys = recipients or [upgrade.local_public_key()]

@@ -75,8 +75,9 @@ class RegisterEntry[Version: VersionModel](ABC):
         return str(version)
 
     def requests(self, actions: set[str]) -> list[ApprovedRequest]:
-        """Return the approved requests, such as to move a planned date, that led to `actions` in the
-        entry's history.
+        """Return the entry's approved requests, such as to move a planned date.
+
+        `actions` are the actions in the entry's history. A kind of request is read only if one of them carries it out.
         """
         if actions.isdisjoint(PLAN_ACCEPTANCES):
             return []

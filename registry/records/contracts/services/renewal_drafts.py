@@ -57,7 +57,7 @@ def _next_contract(line: RenewalLine, proposal: Proposal) -> RecordVersion:
 def _write_term(sheet: OutsourcingVersion, line: RenewalLine) -> None:
     """Copy the new contract period and number from a yearly renewal's `line` to the outsourcing record, without saving.
 
-    A record that has no end, or ends after the new period, keeps that end.
+    A record that is marked as continuing (以降継続), or ends after the new period, keeps its own end.
     """
     first = cast(date, line.starts_on)
     last = cast(date, line.ends_on)
@@ -133,7 +133,7 @@ def discard_draft(line: RenewalLine, actor: User, action: str, reason: str = "")
 
 
 def new_term_errors(line: RenewalLine) -> Iterator[tuple[str, str]]:
-    """Yield (field name, message) for each error in the new contract period entered on a yearly renewal's `line`."""
+    """Yield (field name, message) for the first error, if any, in the new contract period on a renewal's `line`."""
     first = line.starts_on
     last = line.ends_on
     if first is None:

@@ -244,7 +244,8 @@ class UndoRenewalView(RemaindersMixin, RenewalStepView):
     def get_scope(self) -> Scope:
         """Return the rows that undoing a yearly renewal affects: the batch and the record versions that it renewed.
 
-        Proposals in the batch that change or end a contract instead are not undone, and are passed as `near`.
+        Proposals in the batch that change or end a contract are not undone once accepted, and those are passed as
+        `near`.
         """
         lines = [self.line] if self.line else self.object.lines.select_related("proposal", "record")
         renewed = [line for line in lines if line.choice == RenewalChoice.RENEW]

@@ -21,8 +21,8 @@ _SUBCONTRACTED = Case(When(~Q(subcontracts=[]), then=True))
 def supervision_columns(user: User, day: date) -> list[Column]:
     """Return the outsourcing list's columns for subcontracting and, if the user may see them, inspections.
 
-    Every department sees a record, but not its supervision, so the inspection cells are empty in other departments'
-    rows.
+    Every department sees a record, but not its supervision, so the inspection cells are empty in the rows whose
+    supervision the user may not see.
     """
     days = cache(partial(InspectionDays, day))
 

@@ -61,8 +61,10 @@ def _is_blank(record: RecordVersion, name: str) -> bool:
 
 
 def incomplete_proposals(actor: Actor, today: date) -> QuerySet:
-    """Return the proposals whose migrated record has not ended, lacks a required field, and may be completed by
-    `actor`.
+    """Return the proposals whose migrated record lacks a required field and may be completed by `actor`.
+
+    A record that has ended is left out, except for an outsourcing with a later version that is also incomplete and has
+    not ended.
     """
     return rules.permitted(_incomplete_proposals(today), actor, ACTION)
 
@@ -129,8 +131,9 @@ def carry_into_renewals(
 ) -> None:
     """Copy fields that were filled in later on a migrated outsourcing record to its unchanged yearly renewals.
 
-    It copies the clearing of those fields too. `before` has their earlier values: a renewal that has another is left
-    alone.
+    It copies the clearing of those fields too, but never one contract's number and dates. `before` has their earlier
+    values: a renewal that has another is left alone. Copying stops at the first later version that is not such a
+    renewal.
     """
     if not isinstance(record, OutsourcingVersion) or record.valid_to is None:
         return

@@ -6,7 +6,7 @@ A record is described by `values`: the fields of its model, and
     business, providing_business   an `ActivityReference`
     department                     the department responsible for the record
     start, end                     partial dates; a blank end means open-ended
-    registered_on                  the date of the old registration; defaults to the start
+    registered_on                  the date of the old registration; defaults to the start, or today if earlier
 """
 
 import re
@@ -214,7 +214,10 @@ def save_records(
 
 
 def _link_partners(records: Sequence[Any], partners: PartnerIndex) -> list[Partner]:
-    """Set each record's partner from its partner name, and return the partners that are not saved yet."""
+    """Set each record's partner from its partner name, and return the partners that are not saved yet.
+
+    The partner is None if it is undecided, or if the name is neither registered nor that of a single organization.
+    """
     unsaved: dict[uuid.UUID, Partner] = {}
     for record in records:
         if record.partner_is_open or not (

@@ -45,7 +45,8 @@ def follow_transfer(
 ) -> list[Proposal | RecordVersion]:
     """Handle `activity_moved`: update the responsible department of the activity's proposals and records.
 
-    Return the rows whose responsible department was updated.
+    Return the rows updated from `heirs`. If the transfer was undone, `_give_back` runs first, and its changes are not
+    listed.
     """
     if transfer.is_undone:
         _give_back(transfer, write)
@@ -141,7 +142,7 @@ def _give_back(transfer: ActivityTransfer, write: WriteContext) -> None:
     """On undoing an activity's transfer, give the former department the rows that reached the new one since.
 
     These are the proposals and out-of-purpose uses that reached it after the transfer was entered, which the transfer's
-    undo log does not cover.
+    undo log does not cover. A proposal that also concerns another activity stays.
     """
     activity, takers = transfer.activity_id, with_successors(transfer.target)
     entered = transfer.entered_at
@@ -182,7 +183,7 @@ def proposals_of(activity: int, departments: Collection[int], on: date) -> Query
 
 
 def has_other_activity(proposal: Proposal, activity: int, departments: Collection[int], on: date) -> bool:
-    """Return whether the proposal has a record of an activity other than `activity`."""
+    """Return whether the proposal has a record that is not linked to `activity`."""
     return any(record.activity_id != activity for record in proposal.records())
 
 
@@ -190,7 +191,7 @@ def move_proposal(proposal: Proposal, transferring: Transferring) -> None:
     """Move the proposal to the transfer's target department, keeping its status.
 
     If it has not been submitted to the office yet, also update the department and the responsible person on its
-    records.
+    records, except those that only end another (終了).
     """
     target = transferring.target
     transferring.change(proposal, department_id=target.pk)
@@ -201,7 +202,10 @@ def move_proposal(proposal: Proposal, transferring: Transferring) -> None:
 
 
 def records_of(model: Any, activity: int, departments: Collection[int], on: date) -> QuerySet:
-    """Return the departments' records of the activity that are in force on or after `on`, or are still undecided."""
+    """Return the departments' records of the activity that are in force on or after `on`, or are still undecided.
+
+    Versions that only end a record (終了) are left out.
+    """
     rows = model.objects.alias(holder=Coalesce("transferred_to", "proposal__department"))
     rows = rows.filter(_lasting(on), activity=activity, holder__in=departments, ends_on=None)
     return rows.select_related("proposal").order_by("pk")

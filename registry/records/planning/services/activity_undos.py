@@ -41,7 +41,8 @@ def _registration_undo_effects(version: ActivityVersion) -> Iterator[Effect]:
     """Yield the effects on records of undoing this activity registration.
 
     Undoing a renaming notifies the departments. Undoing the first registration unlinks the records that had waited for
-    it, and is blocked by any other record that names the activity.
+    it, and is blocked by any other record linked to the activity. Withdrawn, rejected and cancelled records are
+    ignored.
     """
     if is_renaming(version):
         text = f"業務「{version.replaces}」の「{version}」への名称の変更が取り消されました。"
@@ -113,7 +114,7 @@ def _bulk_ends(last: Any) -> list[Proposal]:
     """Return the proposals that were created in bulk to end an abolished (廃止) activity's records.
 
     `last` is the activity's last version. Proposals that had already ended their records before the abolition was
-    entered are left out.
+    entered are left out, as are withdrawn, rejected and cancelled ones.
     """
     entered = last.history.filter(action="abolish_activity").order_by("history_id").last()
     since = timezone.localdate(entered.history_date) if entered else date.max

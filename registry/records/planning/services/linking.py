@@ -82,9 +82,10 @@ def link_registered(version: ActivityVersion, actor: Actor, **kwargs: Any) -> No
 
 
 def number_sheets(activity: Activity, write: WriteContext, **kwargs: Any) -> None:
-    """Copy an activity's newly assigned registration number onto each of its records that has none.
+    """Copy an activity's newly assigned registration number onto its records that have none.
 
-    Receives the `activity_numbered` signal. This does not count as a correction (正誤).
+    Withdrawn and rejected records are skipped. Receives the `activity_numbered` signal. This does not count as a
+    correction (正誤).
     """
     boxes: list[tuple[Any, str, str]] = [(kind.model, "activity", "activity_number") for kind in KINDS.values()]
     boxes.append((OutOfPurposeUseVersion, "providing_activity", "providing_number"))

@@ -26,7 +26,7 @@ class WithdrawConsentForm(UndoForm):
 
 
 class EmptyFieldsForm(UndoForm):
-    """A form for choosing which of the fields that were filled in after acceptance to clear again."""
+    """A form for choosing which of the fields that were filled in after acceptance to reset."""
 
     names = forms.MultipleChoiceField(
         label="空欄に戻す項目", widget=forms.CheckboxSelectMultiple(attrs={"class": "boxes-v"})

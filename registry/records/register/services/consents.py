@@ -69,7 +69,7 @@ def withdraw_consent(use: Use, *, ends_on: date, reason: str, actor: Actor) -> U
 def undo_consent_withdrawal(use: Use, *, reason: str, actor: Actor) -> Use:
     """Undo a consent withdrawal (同意の撤回の取消し), so that the use runs for its stated period.
 
-    Raises DomainError.
+    If an earlier withdrawal gave a later last day, that day applies again. Raises DomainError.
     """
     use, versions = _lock(use, "undo_consent_withdrawal", actor)
     if use.consent_ends_on is None:
@@ -110,18 +110,17 @@ def _reaches(end: date | None, day: date) -> bool:
 
 
 def _rests_on_consent(version: Use) -> bool:
-    """Return whether a version of an out-of-purpose use depends on the consent of the department that provides the
-    data.
+    """Return whether a version of an out-of-purpose use depends on the consent of the department providing the data.
 
-    Withdrawing the consent must then apply to it. This includes rejected and withdrawn versions, which an undo may
-    revive without asking the provider again.
+    Withdrawing the consent must then apply to it. Unsubmitted versions and ends (終了) do not. Rejected versions do, as
+    do withdrawn ones that the provider had confirmed, because an undo may revive them without asking it again.
     """
     is_revivable = version.status == Status.WITHDRAWN and version.confirmation == Confirmation.CONFIRMED
     return not version.is_end and (version.status in FINAL or is_revivable)
 
 
 def _has_same_provider(version: Use, use: Use) -> bool:
-    """Return whether two versions of an out-of-purpose use get their data from the same department.
+    """Return whether two versions of an out-of-purpose use get their data from the same department or activity.
 
     Reorganizations are followed. A change may have switched to another department's data, over which this provider has
     no say.

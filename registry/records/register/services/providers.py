@@ -1,4 +1,4 @@
-"""Notifies the providing department of an out-of-purpose use (目的外利用) whenever the use's dates change."""
+"""Notifies the providing department of an out-of-purpose use (目的外利用) when a user changes the use's dates."""
 
 from collections import defaultdict
 from datetime import date
@@ -25,8 +25,9 @@ class Step(Protocol):
 def notifies_provider(step: Step) -> Step:
     """Decorate `step` to notify a department when the step changes the period in which another may use its data.
 
-    This applies to out-of-purpose uses (目的外利用). Periods are compared before and after, so that a providing
-    department that a change replaces is notified too.
+    This applies to out-of-purpose uses (目的外利用), except for steps taken by the system and the actions in
+    `_NOTIFYING`. Periods are compared before and after, so that a providing department that a change replaces is
+    notified too.
     """
 
     @wraps(step)

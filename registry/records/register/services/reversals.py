@@ -111,9 +111,9 @@ def undoable_fields(record: Any, undo: str) -> dict[str, Any]:
 
 @transaction.atomic
 def undo_contract(record: Any, *, names: Collection[str], reason: str, actor: Actor) -> Any:
-    """Clear the fields `names` that were filled in as contract details (契約内容の登録の取消し).
+    """Reset the fields `names`, filled in as contract details, to their earlier values (契約内容の登録の取消し).
 
-    Raises NothingToReverse.
+    A partner name is also reset on the versions that got it at the same time. Raises NothingToReverse.
     """
     record = locked_record(record, actor, "undo_contract")
     others = _named_with(record) if "partner_name" in names else []
@@ -140,7 +140,7 @@ def _named_with(record: Any) -> list[Any]:
 
 @transaction.atomic
 def undo_completion(record: Any, *, names: Collection[str], reason: str, actor: Actor) -> Any:
-    """Clear the fields `names` that were added to a migrated record afterwards (追加入力の取消し).
+    """Reset the fields `names`, added to a migrated record afterwards, to their earlier values (追加入力の取消し).
 
     Raises NothingToReverse, DomainError, ValidationError.
     """

@@ -20,7 +20,7 @@ UNTOUCHED = "変更前と同じ内容です。変更する項目を修正して�
 def set_start(draft: Any, day: date) -> None:
     """Set `day` as the draft's start date in the fields that its kind uses. Does not save.
 
-    A period end before `day` is cleared, so that the user is asked for it again.
+    Except on a system linkage (電算結合), a period end before `day` is cleared, so that the user is asked for it again.
     """
     kind, start = kind_of(draft), PartialDate.of(day)
     if kind is LINKAGE:
@@ -34,7 +34,10 @@ def set_start(draft: Any, day: date) -> None:
 
 
 def is_untouched(record: Any) -> bool:
-    """Return whether the record is a change that differs from the version it replaces only in its start date."""
+    """Return whether the record is a change that differs from the version it replaces at most in its start date.
+
+    Fields that a change never copies are not compared.
+    """
     if record.replaces is None or record.is_end:
         return False
     before, ignored = columns_of(record.replaces), START_FIELDS.union(kind_of(record).not_copied)

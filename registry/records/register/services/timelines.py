@@ -244,9 +244,9 @@ class RecordTimeline(Timeline):
             validity.require_only_one(merged, merged.valid_from, merged.valid_to)
 
     def plans(self, versions: Iterable[Version], today: date) -> Iterator[Plan]:
-        """Yield a Plan for each start or end after `today` among the record `versions`.
+        """Yield a Plan for each start or end after `today` among the accepted record `versions`.
 
-        Versions that still await the council count too.
+        Versions that still await the council count too. Superseded and cancelled ones do not.
         """
         for version in (one for one in versions if one.has_effect or one.status in WAITING):
             first = version.valid_from if version.has_effect else self.wanted_day(version)
@@ -442,8 +442,8 @@ class RecordTimeline(Timeline):
     def ending_with(self, request: Version, on: date) -> list[Version]:
         """Return the records that end together with the activity whose abolition from `on` is requested.
 
-        It leaves out other departments' records, those that have not begun by then, and those with their own change or
-        end.
+        It leaves out other departments' records, those that have not begun or are over by then, those with their own
+        change or end, and those whose provider has withdrawn its consent.
         """
         rows = self.model.objects.filter(activity=request.activity_id)
         busy = rows.filter(under_way() | end_in_effect()).values(self.identity)

@@ -41,7 +41,8 @@ def kinds_required_by_choices(record: RecordVersion) -> list[RecordKind]:
 def required_kinds(record: RecordVersion) -> Iterator[RecordKind]:
     """Yield the other kinds of record that this record's questionnaire answers call for.
 
-    For a question with no choice selected, free text that mentions a cloud service or a network line counts too.
+    For a question with no choice selected, free text that mentions a cloud service or a network line counts too, unless
+    the sentence is negative. `_SAID_IN` has the keywords of each kind.
     """
     yield from kinds_required_by_choices(record)
     for question in (one for one in questions_of(record) if one.required_kinds):
@@ -57,8 +58,10 @@ def _mentions_cloud_or_line(record: RecordVersion, own: str) -> bool:
 
 
 def _is_filed(kind: RecordKind, record: RecordVersion) -> bool:
-    """Return whether a record of `kind` for the same activity and partner exists, and still runs when
-    `record` begins.
+    """Return whether a record of `kind` for the same activity and partner exists, and is not over too early.
+
+    It must not be over today, nor when `record` begins. An outsourcing also counts as filed if `record` is a system
+    linkage that goes through one.
     """
     if kind is OUTSOURCING and getattr(record, "over_outsourcing_id", None):
         return True
@@ -73,7 +76,10 @@ def _is_filed(kind: RecordKind, record: RecordVersion) -> bool:
 
 
 def is_missing(kind: RecordKind, record: RecordVersion, records: Sequence[RecordVersion]) -> bool:
-    """Return whether a record of `kind` that `record` requires is in neither its proposal (`records`) nor another."""
+    """Return whether a record of `kind` that `record` requires is in neither its proposal (`records`) nor another.
+
+    Return False if the feature for `kind` is switched off.
+    """
     is_beside = any(kind_of(one) is kind and not one.is_end for one in records)
     return not is_beside and features.is_on(kind.code) and not _is_filed(kind, record)
 

@@ -30,10 +30,10 @@ def _printed(record: Any) -> str:
 def confirm_data_categories(
     record: RecordVersion, *, sensitive_data: str, number_data: str, lock: int, actor: Actor
 ) -> RecordVersion:
-    """Save whether the record has sensitive information and My Number data, and copy the answers to its later versions.
+    """Save whether the record has sensitive information and My Number data, and copy the answers to upcoming versions.
 
-    Raises ValidationError if that would change what an approved sheet prints, DomainError if nothing changes, and
-    StaleEdit.
+    Raises ValidationError if that would change what an approved sheet prints, though a migrated record may newly
+    declare My Number data. Also raises DomainError if nothing changes, and StaleEdit.
     """
     record = locked_record(record, actor, ACTION)
     record.check_lock(lock)
@@ -52,7 +52,8 @@ def confirm_data_categories(
 def _carry_into_coming(record: Any, names: list[str], before: Mapping[str, Any], actor: Actor) -> RecordVersion:
     """Copy changed answers to the record's accepted future versions that still have the old ones.
 
-    Return the last version that took them, or `record` if none did.
+    Copying stops at a version that has other answers, or whose printed sheet would change. Return the last version that
+    took them, or `record` if none did.
     """
     coming = record.replaced_by.select_for_update().filter(valid_from__gt=timezone.localdate()).first()
     if coming is None or not (same := [name for name in names if getattr(coming, name) == before[name]]):

@@ -19,7 +19,8 @@ from registry.records.surveys.surveys import KINDS_ASKED, was_in_force
 def announce_correction(record: RecordVersion) -> None:
     """Notify the office and the department that the record's correction does not change its submitted survey answers.
 
-    There is one notice per answer, and the user who made the correction gets it too.
+    There is one notice per in-scope answer that gives a number of persons, and the user who made the correction is not
+    left out.
     """
     kind, today = kind_of(record), timezone.localdate()
     if kind not in KINDS_ASKED:

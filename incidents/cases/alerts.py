@@ -1,6 +1,6 @@
 """Immediate notifications about a new incident or a newly assigned preventive measure.
 
-They are also sent by email, so they leave out the titles and descriptions that users entered.
+They are also sent by email, so their mail contains no free text that a user entered.
 """
 
 from datetime import date
@@ -11,7 +11,7 @@ from incidents.models.quantities import total_persons
 from nerima_core.common.municipality import localize
 from nerima_core.common.wareki import format_date
 from nerima_core.history.write_context import Actor
-from nerima_core.notices.mail_text import mailable
+from nerima_core.notices.mail_text import Mailable, about, mailable
 from nerima_core.notices.services import tell
 from nerima_core.organization.charge_holders import holders
 from nerima_core.organization.models import Assignment, Role, User
@@ -29,7 +29,7 @@ def alert_office(incident: Incident, on: date, actor: Actor, *, is_accepted: boo
     office = list(dict.fromkeys([*staff, *User.objects.filter(in_service(), pk__in=heads)]))
     for user in (one for one in office if one != actor):
         tasks = [("incidents_to_accept", incident)] if user in staff and not is_accepted else []
-        tell(user, mailable(text), incident.get_absolute_url(), tasks)
+        tell(user, text, incident.get_absolute_url(), tasks)
     if incident.is_attack:
         alert_it(incident, on, [actor, *office])
 
@@ -39,9 +39,10 @@ def alert_it(incident: Incident, on: date, informed: list[Actor]) -> None:
 
     They may not open the incident, so the message tells them to call the privacy office.
     """
-    text = _text(incident) + localize("不正アクセス等のおそれがあります。直ちに情報公開課に連絡してください。")
+    advice = localize("不正アクセス等のおそれがあります。直ちに情報公開課に連絡してください。")
+    text = about(_text(incident), mailable(advice))
     for user in (one for one in holders([Role.IT], on) if one not in informed):
-        tell(user, mailable(text))
+        tell(user, text)
 
 
 def alert_owner(measure: Measure, on: date, actor: Actor) -> None:
@@ -56,7 +57,7 @@ def alert_owner(measure: Measure, on: date, actor: Actor) -> None:
         tell(user, mailable(text), measure.get_absolute_url(), [("measures", measure)])
 
 
-def _text(incident: Incident) -> str:
+def _text(incident: Incident) -> Mailable:
     rows = list(incident.quantities.filter(is_removed=False, counted=Counted.AFFECTED))
     total = total_persons(rows)
     sizes = [total.words] if total and total.value else []
@@ -64,4 +65,7 @@ def _text(incident: Incident) -> str:
     sizes += [figures.words(figures.of(row)._replace(of_what="")) for row in others]
     size = "、".join(sizes[:3]) or "件数・人数は未確認"
     where = f"{incident.department.name}から" if incident.department else ""
-    return f"{where}事故の報告があります（{incident.kind.name}、{size}）。"
+    start = f"{where}事故の報告があります（{incident.kind.name}"
+    # Any word after a number is stored as its unit, so an unusual unit is free text.
+    has_typed_unit = any(row.unit not in figures.UNITS for row in others)
+    return mailable(f"{start}、{size}）。", in_mail=f"{start}）。" if has_typed_unit else "")

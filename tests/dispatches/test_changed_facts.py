@@ -46,7 +46,7 @@ from tests.dispatches.desk import TODAY, approved, browser, choose, office, read
 from tests.dispatches.test_present_facts import moved
 from tests.ending import end_transaction
 from tests.incidents import test_statements as statements
-from tests.incidents.factories import confirmed, edited
+from tests.incidents.factories import confirmed, edited, ticked
 from tests.incidents.pages import boxes
 from tests.organization.factories import DepartmentFactory, person
 from tests.public.test_minutes import settled
@@ -218,6 +218,9 @@ def test_a_report_that_differs_offers_nothing_to_copy(desk):
     incident = edited(prompt.incident, "1800名分")
     assert offered() == (False, True, True)
     clerk.post(button)
+    assert offered() == (False, False, False)  # its 概要 is older than the count
+    prompt.refresh_from_db()
+    ticked(prompt)
     assert offered() == (True, False, False)
     prompt.refresh_from_db()
     issue_statement(prompt, lock=prompt.lock, **BY)

@@ -9,7 +9,7 @@ from django.core.exceptions import ValidationError
 from disclosures.cases.responsible_organs import is_outside_the_act
 from disclosures.decisions.forms.withholding import GroundChoices
 from disclosures.decisions.services.documents import Held
-from disclosures.letters.refusal_reasons import reason_lines
+from disclosures.letters.refusal_reasons import phrase_for, reason_lines
 from disclosures.models import Document, Outcome, Tone
 from disclosures.redaction import handover
 from disclosures.redaction.check_forms import ConfirmPagesForm
@@ -112,7 +112,7 @@ class PartForm(StepForm):
         ground = phrase.ground if phrase else self.choices.grounds.get(given.get("ground", ""))
         reason = given["reason"]
         if phrase and (TO_FILL in phrase.text or not reason):
-            reason = "".join(reason_lines(phrase.text, reason))
+            reason = "".join(reason_lines(phrase_for(self.choices.case, phrase.text), reason))
         if not reason:
             raise ValidationError({"reason": "理由を入力するか、文例を選択してください。"})
         return {"held": Held(given["part"], reason, ground)}

@@ -17,6 +17,7 @@ from disclosures.letters.services.drafts import draft_letter
 from disclosures.letters.services.encrypted_texts import decrypt_letter
 from disclosures.letters.subjects import subjects_of
 from disclosures.models import LetterKind, OutcomeKind, Phrase, Proves
+from disclosures.redaction.forms import PartForm
 from disclosures.requesters.services.people import Proof
 from nerima_core.dispatches.layout_omissions import plain_text
 from nerima_core.history.write_context import SYSTEM
@@ -163,6 +164,13 @@ def test_the_desk_points_out_what_a_typed_reason_would_tell_a_representative(des
     reason = f"{TELLING_TITLE}によると、開示請求者は{CHILD_ADDRESS}に住むため。"
     warnings = "".join(press(desk.clerk, desk.fathers, preview="1", kind="refused", reason=reason).context["warnings"])
     assert [words for words in ("本人の住所", "「本人」に改めて", "対象文書の件名") if words not in warnings] == []
+
+
+def test_a_stock_reason_chosen_in_the_redaction_editor_does_not_call_the_principal_the_requester(desk):
+    typed = {"part": "所見", "ground": f"{desk.phrase.ground_id}-{desk.phrase.pk}", "reason": CIRCUMSTANCE}
+    form = PartForm(typed, document=desk.fathers.documents.get())
+    assert form.is_valid(), form.errors
+    assert form.arguments()["held"].reason == f"本人{HARM}{CIRCUMSTANCE}"
 
 
 def test_a_further_ground_or_fact_of_a_part_follows_the_decisions_own_reason():

@@ -20,8 +20,9 @@ def needs_redaction(document: Document) -> bool:
 def is_delivered_as_file(document: Document) -> bool:
     """Return whether the requester wants electronic data, which requires a copy made from the original.
 
-    Once the document is decided, the request's latest application (申出) counts, whichever decision it is for. Without
-    one, the method wished for in the request counts.
+    The latest application (申出) for the document's decision counts. Without one, the method wished for in the request
+    counts.
     """
-    applications = prefetches.active_rows(document.case, "applications") if document.outcome_id else []
+    rows = prefetches.active_rows(document.case, "applications") if document.outcome_id else []
+    applications = [row for row in rows if row.outcome_id == document.outcome_id]
     return bool((applications[-1].method if applications else document.case.wished_method) == Method.ONLINE)

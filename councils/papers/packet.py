@@ -18,8 +18,8 @@ from councils.papers import sheets as meeting_paper
 from councils.papers.filing_summary import has_summary
 from councils.papers.packet_records import remaining_records
 from councils.papers.uploads import current_uploads, with_uploads
-from nerima_core.files.gate.queries import clean_keys
-from nerima_core.files.gate.services import outgoing_content
+from nerima_core.files.gate.queries import clean_keys, withheld_files
+from nerima_core.files.gate.services import FileHeld, outgoing_content
 from nerima_core.history.errors import DomainError
 from nerima_core.printing import output, sheets
 from nerima_core.printing.models import SheetLayout
@@ -65,7 +65,10 @@ def print_packet(
     """資料一式の印刷; `member`: the copy of one member; `step` is told after each paper.
 
     With a `press` its papers are laid out side by side. Raises MissingGlyphs, NoLayout, ContentChanged, DomainError.
+    A member's copy is for handing out, so it also raises FileHeld while an upload is withheld.
     """
+    if member and (withheld := withheld_files(current_uploads(papers_of(meeting)))):
+        raise FileHeld(withheld[0])
     run = _Run(today, allow_missing, press.render if press else render)
     with as_held(meeting) as held:
         sections = _sections(held, run)

@@ -15,7 +15,7 @@ from lxml import html
 from councils.keeping import OPINIONS, PAPERS
 from councils.models import Distribution
 from councils.papers import distributing
-from councils.papers.packet import print_paper
+from councils.papers.packet import print_packet, print_paper
 from councils.papers.services import add_paper, attach
 from nerima_core.files import purposes
 from nerima_core.files.errors import LockedFile
@@ -167,6 +167,16 @@ def test_a_person_can_hold_a_copy_back_and_release_it(meeting, office):
     for choice, status in [("hold", 422), ("copy", 303)]:
         assert client.post(clear, {"clearance": choice}).status_code == 303
         assert client.post(reverse("distribute_papers", args=[meeting.pk])).status_code == status
+
+
+def test_a_members_named_packet_is_refused_while_a_file_is_held_back(meeting, office):
+    paper = uploaded_paper(meeting, BLACKED_OUT)
+    member, inspection = meeting.attendances.seated().get(), gate.inspect_file(paper.file)
+    gate.clear_file(inspection, clearance="", actor=office)
+    with pytest.raises(gate.FileHeld):
+        print_packet(meeting, timezone.localdate(), False, member=member)
+    gate.clear_file(inspection, clearance=Clearance.COPY, actor=office)
+    assert print_packet(meeting, timezone.localdate(), False, member=member).startswith(b"%PDF")
 
 
 def test_the_pages_that_became_pictures_are_named_as_ranges():

@@ -84,14 +84,14 @@ def part_errors(layout: Layout) -> dict[Path, str]:
 def removed_essentials(stored: Layout, edited: Layout) -> dict[Path, str]:
     """Return error messages, by path, for the parts from which an edit removes legally required text.
 
-    Only parts whose default has that text are checked. Text that was only moved to another part is not an error.
+    Text is required if any part of a default version has it. Moving it to another part is not an error.
     """
     defaults, kept = layout_parts.default_leaves(stored["code"]), "\n".join(layout_parts.texts_of(edited).values())
-    gone = [words for words in for_layout(stored["code"]).essentials if words not in kept]
+    usual = "\n".join(str(value) for values in defaults.values() for value in values)
+    gone = [words for words in for_layout(stored["code"]).essentials if words in usual and words not in kept]
     found = {}
     for path, text in layout_parts.texts_of(stored).items():
-        lost = [words for words in gone if words in text and any(words in str(one) for one in defaults.get(path, ()))]
-        if lost:
+        if lost := [words for words in gone if words in text]:
             found[path] = f"「{'」「'.join(lost)}」は、通知に必要な事項のため削除できません。文の中に残してください。"
     return found
 

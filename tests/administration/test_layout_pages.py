@@ -169,6 +169,15 @@ def test_what_the_law_asks_of_a_letter_is_not_dropped_from_its_layout(office, co
     assert lost in answer.context["form"].errors[name][0]
 
 
+def test_required_text_that_was_moved_to_another_part_cannot_be_deleted_there(office):
+    url, lead = page("letter-extension"), "part-lead"
+    moved = {lead: "{extension_reason}、延長します。", "part-sections-reason-text": "上記のとおり"}
+    assert office.post(url, fields(office, url) | moved).status_code == 303
+    answer = office.post(url, fields(office, url) | {lead: "延長します。"})
+    assert answer.status_code == 422
+    assert "{extension_reason}" in answer.context["form"].errors[lead][0]
+
+
 def test_the_admin_keeps_what_the_law_asks_of_a_letter_in_a_stored_version_and_in_a_new_one(office):
     layout = current("letter-extension")
     layout.valid_to = date(2099, 4, 1)

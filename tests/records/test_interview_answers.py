@@ -7,9 +7,10 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
-from nerima_core.history.write_context import SYSTEM
+from nerima_core.history.write_context import SYSTEM, WriteContext
 from nerima_core.organization.models import Role
 from nerima_core.organization.services import name_ward
+from registry.filing.timeline import timeline_of
 from registry.records.filings.links import question_url
 from registry.records.filings.sheets import RecordSheet
 from registry.records.interview import question_definitions, stored_answers
@@ -177,6 +178,14 @@ def test_a_sheet_is_called_for_by_any_way_in_and_only_while_it_is_missing():
     name_ward("練馬区", actor=SYSTEM)
     switch_off("linkage")
     assert offered(cloud) == []
+
+
+def test_a_record_that_was_struck_out_does_not_count_as_filed():
+    same = {"department": section("収納課"), "activity_name": "見本の業務", "partner_name": "見本株式会社"}
+    cloud, linkage = draft(OUTSOURCING, media="クラウド", **same), the_record(decided(LINKAGE, **same))
+    assert offered(cloud) == []
+    timeline_of(linkage).strike_out(linkage, WriteContext(SYSTEM, "strike_duplicate", "重複のため"))
+    assert offered(cloud) == ["linkage"]
 
 
 def test_what_the_guide_was_told_is_answered_on_the_sheets(client):

@@ -60,14 +60,15 @@ def _mentions_cloud_or_line(record: RecordVersion, own: str) -> bool:
 def _is_filed(kind: RecordKind, record: RecordVersion) -> bool:
     """Return whether a record of `kind` for the same activity and partner exists, and is not over too early.
 
-    It must not be over today, nor when `record` begins. An outsourcing also counts as filed if `record` is a system
-    linkage that goes through one.
+    It must not be withdrawn, rejected or cancelled, and not be over today or when `record` begins. An outsourcing also
+    counts as filed if `record` is a system linkage that goes through one.
     """
     if kind is OUTSOURCING and getattr(record, "over_outsourcing_id", None):
         return True
     names = ("activity_id", "activity_name", "partner_id", "partner_name")
     pair = same_partner(kind.model(proposal=record.proposal, **{name: getattr(record, name) for name in names}))
-    rows = kind.model.objects.filter(ends_on=None).exclude(status__in=[Status.WITHDRAWN, Status.REJECTED])
+    rows = kind.model.objects.filter(ends_on=None, is_called_off=False)
+    rows = rows.exclude(status__in=[Status.WITHDRAWN, Status.REJECTED])
     if pair is None:
         return False
     day = max(timezone.localdate(), kind_of(record).period(record)[0] or date.min)

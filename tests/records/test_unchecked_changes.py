@@ -78,6 +78,16 @@ def test_the_only_officer_s_paper_approval_is_listed_once_for_each_subject(clien
     assert SKIPPED in step_notes(client, proposal)["提出"]
 
 
+def test_paper_approvals_beyond_the_limit_are_not_listed_as_self_approvals(monkeypatch):
+    monkeypatch.setattr(unreviewed_changes, "SHOWN", 1)
+    choose_one_officer()
+    officer, today = person(Role.OFFICE, department := made.section("総務課")), timezone.localdate()
+    for _ in range(3):
+        version = transitions.submit(activity_draft(department), actor=officer)
+        register_activity(version, on=today, actor=officer, on_paper=PaperApproval(today, "総務課長"))
+    assert [kind for kind, _, _ in listed()] == ["紙の決裁"] * 2
+
+
 def test_a_registration_is_listed_only_where_its_submitter_registers_it():
     officer, department = person(Role.OFFICE), made.section("住民課")
     AssignmentFactory(user=officer, department=department, role=Role.CLERK)

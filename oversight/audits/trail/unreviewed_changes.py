@@ -119,11 +119,15 @@ def _last_actor(actions: str) -> Subquery:
 def _by_kind(since: date, until: date, kinds: Mapping[str, Q], among: Q) -> dict[str, list[IndexedChange]]:
     """Return the period's audit trail changes that match `among`, each under the first of `kinds` that it matches.
 
-    Each kind is limited to its newest `SHOWN` + 1 changes. A change beyond that limit may appear under a later kind.
+    Each kind is limited to its newest `SHOWN` + 1 changes. Those beyond that limit are left out.
     """
     rows = found({"since": since, "until": until}).filter(among).order_by("-written_at", "-sequence")
     listed: dict[str, list[IndexedChange]] = {}
+    rest = rows
     for kind, condition in kinds.items():
-        taken = [row.pk for earlier in listed.values() for row in earlier]
-        listed[kind] = list(rows.filter(condition).exclude(pk__in=taken)[: SHOWN + 1])
+        listed[kind] = list(rest.filter(condition)[: SHOWN + 1])
+        # Negating the condition would also drop the rows for which it is NULL.
+        is_cut_off = len(listed[kind]) > SHOWN
+        taken = rows.filter(condition).values_list("pk", flat=True) if is_cut_off else [row.pk for row in listed[kind]]
+        rest = rest.exclude(pk__in=taken)
     return listed

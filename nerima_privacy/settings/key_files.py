@@ -55,8 +55,13 @@ def _create(path: Path, key: str) -> None:
         path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
         draft.touch(mode=0o600)
         draft.write_text(key)
-        if not path.exists():
-            draft.replace(path)
+        try:
+            path.hardlink_to(draft)  # unlike a rename, this never replaces a file
+        except FileExistsError:
+            pass
+        except OSError:  # the file system has no hard links
+            if not path.exists():
+                draft.replace(path)
         draft.unlink(missing_ok=True)
     except OSError as error:
         raise _unusable(path.parent, error) from error

@@ -1,11 +1,13 @@
 """Finds the parts of a public explanation whose text is older than their facts, judging by the stored versions."""
 
+import re
 from collections.abc import Iterator, Sequence
 
 from incidents.models import AccountVersion
 from incidents.public_explanation.versions import PARTS, PublicExplanation
 from incidents.rereading.fact_trail import fact_trail
 from incidents.rereading.topics import ACCOUNT_PARTS, Facts
+from nerima_core.files.likely_names import find_names
 from nerima_core.history.fact_snapshots import ChangedFact
 from nerima_core.printing.prose.paste_cleanup import BAR
 from nerima_core.printing.prose.placeholders import alphanumerics
@@ -73,6 +75,18 @@ def outdated_copies(account: PublicExplanation, last: AccountVersion | None, inc
 
 def _copied_lines(source: str, text: str) -> Iterator[str]:
     whole_lines = {alphanumerics(line) for line in text.replace(BAR, "\n").splitlines()} - {""}
-    for line in map(alphanumerics, source.splitlines()):
-        if line in whole_lines or (len(line) >= _SHORTEST_QUOTATION and line in alphanumerics(text)):
-            yield line
+    letters = alphanumerics(text)
+    for line in source.splitlines():
+        quotations = [words for words in _words_around_names(line) if len(words) >= _SHORTEST_QUOTATION]
+        if alphanumerics(line) in whole_lines or (quotations and all(words in letters for words in quotations)):
+            yield alphanumerics(line)
+
+
+def _words_around_names(line: str) -> list[str]:
+    """Split a line at its likely names, each with the particle after it, and return each piece's letters and digits.
+
+    Whoever removes a name from a copied text has not thereby checked the rest against the facts.
+    """
+    names = "|".join(map(re.escape, find_names(line)))
+    pieces = re.split(f"(?:{names})[ぁ-ん]{{0,3}}", line) if names else [line]
+    return [alphanumerics(piece) for piece in pieces]

@@ -245,6 +245,13 @@ class TestAccount:
         assert marked_boxes(office) == ["state"]
         office.click(PRESS, state="全て回収しました。")
 
+    @pytest.mark.parametrize("start", ["", "区民の自宅と"])
+    def test_a_copy_stays_old_when_only_a_name_is_taken_out_of_it(self, office, start):
+        rest = "バスの営業所を訪ねたが、見つかっていない。"
+        incident = changed(accepted(recovery="none", recovery_note=f"長谷部宅と{rest}"), "2名分", recovery="all")
+        at_account(office, incident).click(PRESS, status=422, **WORDS | {"state": start + rest})
+        assert marked_boxes(office) == ["state"]
+
     def test_a_tick_does_not_outlast_a_further_change(self, office):
         incident = accepted(recovery="none")
         confirmed(incident, **WORDS)

@@ -78,6 +78,14 @@ def test_without_anybody_outside_the_office_gives_a_reason_and_the_step_is_liste
     assert (page.count("他に担当者がいないため"), page.count("増員のため")) == (4, 1)
 
 
+def test_an_auditors_own_planning_is_not_listed_as_unusual():
+    auditor, audit = person(Role.AUDITOR), audit_of(DepartmentFactory())
+    for step in steps_of(audit, actor=auditor)[:3]:
+        step()
+    end_transaction()
+    assert "監査員の指名" not in signed_in(auditor).get(reverse("unusual_changes")).text
+
+
 def test_whoever_works_on_an_audit_learns_of_its_cancellation_and_its_findings_lapse():
     team = DepartmentFactory()
     audit, auditor, member = (

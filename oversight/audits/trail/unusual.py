@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from typing import Any
 
-from django.db.models import Count, Max, Min, QuerySet
+from django.db.models import Count, F, Max, Min, QuerySet
 from django.db.models.functions import ExtractHour, TruncDate, TruncHour
 
 from nerima_core.common.working_days import is_closed
@@ -70,8 +70,10 @@ def corrections(since: date, until: date) -> QuerySet[IndexedChange]:
 
 def audit_plan_changes(since: date, until: date) -> QuerySet[IndexedChange]:
     """Return the cancelled audits, and the changes that the office made to the plan of its own audit."""
-    # Besides a cancellation, only a change by the audited 課 is asked for a reason.
-    return changes_by_people(since, until).filter(action__in=PLAN_ACTIONS).exclude(reason="")[: SHOWN + 1]
+    # Besides a cancellation, only a change by the audited 課 is asked for a reason. A step without one stores its
+    # label.
+    changes = changes_by_people(since, until).filter(action__in=PLAN_ACTIONS)
+    return changes.exclude(reason="").exclude(reason=F("action_label"))[: SHOWN + 1]
 
 
 def filed_late(since: date, until: date) -> QuerySet[Proposal]:

@@ -12,6 +12,7 @@ from nerima_core.history.errors import DomainError
 
 # Shorter strings occur anywhere, so they are searched for only as the full title of an item on this meeting's agenda.
 _DISTINCTIVE_LENGTH = 6
+_SHORTEST_PART = 10  # letters of a title that a speaker has shortened
 _OUTCOME_TEXTS = {"conditions": "条件", "opinion": "付帯意見", "dissent": "反対の意見"}
 _ENDING = name_key("について")
 
@@ -80,9 +81,23 @@ def _titles_in(texts: Iterable[str], closed: Iterable[AgendaItem], minutes: Minu
         if not is_on_agenda and (getattr(item, "has_open_namesake", False) or len(words) < _DISTINCTIVE_LENGTH):
             continue
         # The secretariat may have made the real title public on purpose.
-        if words in text and words not in _letters(item.public_title):
+        if words in _letters(item.public_title):
+            continue
+        if words in text or (is_on_agenda and _has_shortened_title(text, stem, minutes)):
             found.append(item.title)
     return list(dict.fromkeys(found))
+
+
+def _has_shortened_title(text: str, title: str, minutes: Minutes) -> bool:
+    """Return whether `text` has a long part of a closed item's title that none of the meeting's public titles has."""
+    length = max(_SHORTEST_PART, len(title) // 2)
+    parts = (title[start : start + length] for start in range(len(title) - length + 1))
+    spoken = [part for part in parts if part in text]
+    if not spoken:
+        return False
+    items = minutes.meeting.items.filter(is_removed=False)
+    public = "\n".join(_letters(item.title if item.is_public else item.public_title) for item in items)
+    return any(part not in public for part in spoken)
 
 
 def _letters(text: str) -> str:

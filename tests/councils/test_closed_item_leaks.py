@@ -67,6 +67,23 @@ def test_a_closed_title_in_open_speech_needs_a_reason_and_is_shown_until_the_pub
     assert FINDING in "".join(cautions_of(settle_minutes(minutes, reason="公表済みのため", actor=SYSTEM)))
 
 
+@pytest.mark.parametrize(
+    ("words", "is_found"),
+    [("生活保護受給者台帳の不正閲覧の件", True), ("不正閲覧に係る職員の処分の件", True), ("生活保護の件", False)],
+)
+def test_most_of_a_closed_title_is_pointed_out_too(meeting, words, is_found):
+    title = "生活保護受給者台帳の不正閲覧に係る職員の処分について"
+    close(told(meeting, title))
+    marks = marks_left(minutes_with(meeting, f"{words}は、非公開としました。"))
+    assert marks == ([f"{title}（非公開の議題名）"] if is_found else [])
+
+
+def test_words_that_a_closed_title_shares_with_an_open_one_are_not_pointed_out(meeting):
+    close(told(meeting, "住民税賦課徴収システムの障害について"))
+    told(meeting, "住民税賦課徴収システムの更新について")
+    assert marks_left(minutes_with(meeting, "住民税賦課徴収システムの更新は、了承されました。")) == []
+
+
 def test_a_title_is_not_pointed_out_in_closed_speech_or_once_it_is_the_public_title(meeting):
     item = close(told(meeting, TITLE))
     minutes = minutes_with(meeting, "閉会します。")

@@ -61,14 +61,21 @@ def without_names(content: bytes) -> bytes:
             elif name.startswith("xl/printerSettings/"):
                 part = _without_driver_data(part)
             elif name.endswith((".xml", ".rels")) and _MAY_HAVE_NAMES.search(part):
-                root = _parse(part)
-                _remove_names(root)
-                _unlink_signatures(root)
-                _remove_folders(root)
-                _remove_commenters(root, people)
-                part = _serialize(root)
+                part = _cleaned(part, people)
             target.writestr(ZipInfo(name), part, ZIP_DEFLATED)  # with a fixed date
     return output.getvalue()
+
+
+def _cleaned(part: bytes, people: Collection[str]) -> bytes:
+    """Return an XML part of the workbook without names, or its original bytes if there is nothing to remove."""
+    root = _parse(part)
+    before = _serialize(root)
+    _remove_names(root)
+    _unlink_signatures(root)
+    _remove_folders(root)
+    _remove_commenters(root, people)
+    after = _serialize(root)
+    return part if after == before else after
 
 
 def _people_of(source: ZipFile) -> list[str]:

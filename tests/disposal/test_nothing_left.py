@@ -117,7 +117,7 @@ def test_the_name_is_typed_everywhere_and_found_nowhere_afterwards(client, offic
         buffering.keep(clerk, case.get_absolute_url(), opening, typed, at=timezone.now())
 
     incident = notices.case()
-    sent = notices.issued(notice_naming(incident), records_telling=True, persons=1)
+    sent = notices.issued(notice_naming(incident), records_telling=True, persons=1, names_checked=True)
     dropped = statements.drop_statement(notice_naming(incident), reason=f"{NAME}様は対象外", actor=SYSTEM)
     assert (dropped.key, NAME in client.get(dropped.get_absolute_url()).text) == (sent.key, True)
     download = client.get(notices.page("print_statement", sent))["Location"]
@@ -168,7 +168,7 @@ def test_a_notice_of_an_earlier_release_opens_until_the_disposal_whose_record_sa
     incident = notices.case()
     with monkeypatch.context() as earlier:
         earlier.setattr(statements, "give_key", lambda row: None)
-        old, draft = notices.issued(notice_naming(incident)), notice_naming(incident)
+        old, draft = notices.issued(notice_naming(incident), names_checked=True), notice_naming(incident)
     report = notices.drafted(incident)
     assert [client.get(notices.page(name, old)).status_code for name in PAGES] == [200, 303, 200]
     end_transaction()

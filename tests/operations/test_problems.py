@@ -21,6 +21,7 @@ from nerima_core.common import crash_markers
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices import services
 from nerima_core.notices.life import signs
+from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.models import Notice
 from nerima_core.organization import demo
 from nerima_core.organization.models import MailTiming, Role, Ward
@@ -207,7 +208,7 @@ def test_the_worker_mails_a_problem_and_while_mail_is_down_task_and_notice_still
     archives.note_made()
     with socket.create_server(("127.0.0.1", 0)) as taken:
         configure(settings, "MAIL", EMAIL_HOST="127.0.0.1", EMAIL_PORT=taken.getsockname()[1])
-    services.tell(administrator, "お知らせ。")
+    services.tell(administrator, mailable("お知らせ。"))
     worker()
     worker()
     assert Notice.objects.filter(text__startswith="送信できていないメール").count() == 1

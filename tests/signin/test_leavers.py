@@ -14,6 +14,7 @@ from django_tasks_db.models import DBTaskResult
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices import periodic_jobs
 from nerima_core.notices import services as notices
+from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.tasks import send_notice, send_text
 from nerima_core.organization import charge_holders, initial_passwords
 from nerima_core.organization.admin import UserForm
@@ -332,7 +333,7 @@ def test_a_leaver_is_no_staff_and_gets_no_mail(way, employee, change, mailoutbox
     compare_hourly()
     assert charge_holders.staffed([Role.CLERK], today).exists()
     notices.tell(user, "見本")
-    notices.mail([user], "見本", "見本")
+    notices.mail([user], "見本", mailable("見本"))
     change(user, *WAYS_TO_LEAVE[way])
     compare_hourly()
     assert not charge_holders.staffed([Role.CLERK], today).exists()

@@ -110,8 +110,8 @@ def _approvals(case: DisclosureRequest) -> list[str]:
 def _as_pending_task(task: Task, wait: RequestWait, today: date) -> Task:
     """Return a disclosure request's task, reworded to show the outside event that the request is waiting for.
 
-    The task needs action once the event is due, or in the last week before the legal deadline, which usually keeps
-    running.
+    The task needs action if the event is overdue or the office must act at once. It also does from a week before the
+    legal deadline, which usually keeps running.
     """
     is_due = wait.is_due(today) or (task.countdown is not None and task.countdown.days <= WEEK)
     until = f"（{format_date(wait.until, 'weekday')}まで）" if wait.until else ""
@@ -228,7 +228,7 @@ class RequestsToDecide(OnOfficeDays):
 class LapsedCorrections(TaskSource):
     """Tasks for requests whose requester has missed the deadline for correcting the request (補正).
 
-    The decision deadline is suspended during a correction, so no other task would show this.
+    The decision deadline is suspended during a correction, so it gives no warning of the delay.
     """
 
     code, title, order = "lapsed_corrections", "補正の期限を過ぎた開示等請求", 21
@@ -324,7 +324,8 @@ class RequestsToFinish(OnOfficeDays):
     def _promised_day(self, case: DisclosureRequest, since: date | None) -> date | None:
         """Return the day by which the copies must be sent, counted from `since`, or None if there is none.
 
-        Each decision notice states how many days sending takes, and the shortest period applies.
+        A decision notice may state how many days sending takes, and the shortest period applies. A closed day moves to
+        the next open one.
         """
         plans = [HandoverPlan(outcome, self.day) for outcome in prefetches.active_rows(case, "outcomes")]
         days = [plan.preparation_days for plan in plans if plan.preparation_days is not None]

@@ -109,9 +109,9 @@ def policy_warnings() -> Iterator[str]:
 
 
 def layout_warnings() -> Iterator[str]:
-    """Yield a warning for each text in a letter layout whose blank could not be converted to a named placeholder.
+    """Yield a warning for each text in a letter layout that still has an unnamed blank or a fixed postage.
 
-    The layout's own page shows the same warning.
+    Only the text on how to receive the disclosure (開示の実施) is checked.
     """
     for layout in SheetLayout.objects.filter(code__startswith=FAMILY):
         for path, text in layout_parts.texts_of(layout.as_mapping()).items():
@@ -121,9 +121,10 @@ def layout_warnings() -> Iterator[str]:
 
 @transaction.atomic
 def name_layout_blanks() -> None:
-    """Convert the blanks in the stored letter layouts to named placeholders.
+    """Convert the unambiguous blanks in the stored letter layouts to named placeholders.
 
-    Drafts print from their own stored text, so they are not affected.
+    Only the text on how to receive the disclosure (開示の実施) changes. Drafts print from their own stored text, so
+    they are not affected.
     """
     for layout in SheetLayout.objects.filter(code__startswith=FAMILY):
         texts = {path: with_names(path, text) for path, text in layout_parts.texts_of(layout.as_mapping()).items()}

@@ -39,7 +39,7 @@ class ActivityEvent:
 def events_between(first: date, last: date) -> list[ActivityEvent]:
     """Return the activity registrations, changes and abolitions from `first` to `last` inclusive, by date.
 
-    As in the annual report, a reorganization (組織改正) or a migration (移行) does not count.
+    A version created by a reorganization (組織改正) or a migration (移行) does not count as a registration or a change.
     """
     days = (first, last)
     began = Q(valid_from__range=days, moved=False, is_migrated=False)

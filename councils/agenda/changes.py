@@ -21,11 +21,11 @@ type ProposalTrail = set[tuple[int, str, int]]
 
 
 def outdated_fields(meeting: Meeting, parts: Sequence[Part] | None = None) -> list[tuple[AgendaItem, str, str]]:
-    """Return (item, field, current value) for each outdated agenda item field, or [] once the meeting has opened.
+    """Return (item, field, current value) for each outdated agenda item field.
 
-    For "proposal" and "matter_keys", the value is a description of the change. `parts` is the meeting's agenda, if
-    already loaded. A value that the proposal once had counts as copied from it; any other was entered by a user and is
-    kept.
+    Return [] once the meeting has opened or been cancelled. For "proposal" and "matter_keys", the value is a
+    description of the change. `parts` is the meeting's agenda, if already loaded. A title or department that the
+    proposal once had counts as copied from it; any other was entered by a user and is kept.
     """
     if meeting.status not in (MeetingStatus.PREPARING, MeetingStatus.CONVENED):
         return []

@@ -44,7 +44,7 @@ class _Deadline(TypedDict):
 
 @register
 class Candidates(SecretariatTaskSource, Proposals):
-    """A task source for accepted proposals that are on no agenda yet."""
+    """A task source for accepted proposals that wait for a place on an agenda, including deferred ones."""
 
     code = "candidates"
     title = "付議待ちの案件"
@@ -113,9 +113,10 @@ class CarriedItems(SecretariatTaskSource):
 
 @register
 class PapersToReport(SecretariatTaskSource):
-    """Supplies home page tasks for documents still to be reported to the council, once a meeting is planned.
+    """Supplies home page tasks for matters still to be reported to the council, once a meeting is planned.
 
-    It lists those that were deferred or issued since the last meeting. The agenda page suggests older ones too.
+    It lists documents that were deferred or issued since the last meeting, and proposals cancelled after the council
+    heard them. The agenda page suggests older documents too.
     """
 
     code = "papers_to_report"

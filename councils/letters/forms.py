@@ -20,7 +20,7 @@ from nerima_core.web.forms import StepForm, TwoColumnLockForm, date_field, texta
 def day_note(letter: CouncilLetter) -> str:
     """Return the note that the letter's date is set when it is issued, or "" for an attached PDF.
 
-    It warns that neither an entered date nor the confirmation date is printed.
+    Users would otherwise expect the entered date or the confirmation date to be printed.
     """
     if letter.upload_id:
         return ""

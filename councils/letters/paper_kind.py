@@ -39,9 +39,9 @@ class CouncilLetters(PaperKind):
     blank_number_note = "空欄のときは、番号なしで発出します。"
 
     def describe(self, row: CouncilLetter, options: Options) -> Description:
-        """Return the letter's title, issuing organ, date and document number.
+        """Return the letter's title, issuing organ (実施機関), date and document number.
 
-        The secretariat issues an opinion, whichever organ (実施機関) requested it.
+        An opinion (答申書) is listed under the mayor, whichever organ requested it, because the secretariat issues it.
         """
         organ = None if row.is_opinion else row.organ
         title = f"{row.consultation.body.short_name}　{row}"

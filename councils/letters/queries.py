@@ -17,7 +17,7 @@ DECISIONS = [*APPROVALS, Result.REJECTED]
 
 
 def has_letters(item: AgendaItem) -> bool:
-    """Return whether the council issues a consultation letter (諮問書) and an opinion (答申書) for the agenda item.
+    """Return whether the agenda item gets a consultation letter (諮問書) and an opinion (答申書) as council letters.
 
     An appeal's letters name a person, so they are stored with its disclosure request instead.
     """

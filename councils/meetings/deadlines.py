@@ -69,7 +69,8 @@ def proposal_deadline(meetings: Sequence[Meeting], since: date, *, is_consultati
 def review_deadline() -> dict[str, Subquery]:
     """Return an annotation for assessments, `review_papers_due_on`: the deadline for papers of the review meeting.
 
-    That is the first upcoming meeting after the public hearing ends whose deadline is not before the hearing starts.
+    That is the first upcoming meeting after the public comment period (意見聴取) whose deadline is not before that
+    period starts.
     """
     fitting = meetings_ahead().filter(held_on__gt=OuterRef("heard_until"), papers_due_on__gte=OuterRef("heard_from"))
     return {"review_papers_due_on": Subquery(fitting.values("papers_due_on")[:1])}

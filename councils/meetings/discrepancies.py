@@ -73,7 +73,7 @@ def changed_since_minutes(meeting: Meeting) -> list[AgendaItem]:
 
 
 def _outcome_content(row: Any) -> tuple[Any, ...] | None:
-    """Return the parts of an outcome's history row that the minutes state, or None if the outcome was undone."""
+    """Return the result, conditions, opinions and vote of an outcome's history row, or None if it was undone."""
     vote = row.vote and (row.vote.method, row.vote.extent, row.vote.in_favour, row.vote.against)
     return None if row.is_undone else (row.result, row.conditions, row.opinion, row.dissent, vote)
 

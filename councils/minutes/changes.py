@@ -18,7 +18,7 @@ def outdated_headings(minutes: Minutes) -> dict[str, str]:
     """Return a dict from field name to current value for the minutes' header fields that differ from the meeting.
 
     Fields that were entered by hand or imported, according to the audit trail, are excluded. So is a blank current
-    value if the minutes are finalized or were created by an earlier release.
+    value if the minutes are finalized or still in an earlier release's format.
     """
     trail = list(Minutes.history.filter(id=minutes.pk).order_by("history_id"))
     if not trail or trail[0].action != "begin_minutes":
@@ -76,7 +76,7 @@ def _closed_since_settling(minutes: Minutes) -> list[ChangedFact]:
 def outdated_explainers(minutes: Minutes) -> list[ChangedFact]:
     """Return a change for each agenda item whose explaining official (説明者) differs from the finalized minutes.
 
-    Returns `[]` for minutes that are not finalized, were imported or were created by an earlier release.
+    Returns `[]` for minutes that are not finalized, were imported or are still in an earlier release's format.
     """
     if not (minutes.settled_on and minutes.follows_record):
         return []

@@ -50,7 +50,8 @@ def leak_warnings(minutes: Minutes) -> list[str]:
 def require_no_closed_title(minutes: Minutes, note: str) -> None:
     """Raise DomainError if the public note of a correction contains the title of a closed item.
 
-    A title that is public anyway is allowed, and so is a very short one that is not on this meeting's agenda.
+    A title that the item's own public title contains is allowed. If the item is not on this meeting's agenda, so is a
+    title that is very short or that a public item also has.
     """
     if note and (titles := _titles_in([note], _closed_items(), minutes)):
         raise DomainError(

@@ -14,8 +14,8 @@ from nerima_core.files.likely_names import find_names
 def names_in_speech(minutes: Minutes) -> tuple[list[str], list[str]]:
     """Return the members' names and the other likely names in the speech that residents will read.
 
-    Speakers' labels are not searched. Both lists are empty for minutes that were imported or created by an earlier
-    release.
+    Speakers' labels are not searched. Both lists are empty for minutes that were imported or are still in an earlier
+    release's format.
     """
     texts = open_speech(minutes)
     if not texts:

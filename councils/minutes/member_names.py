@@ -13,7 +13,7 @@ _ADDRESSES = ("委員", "副会長", "会長", "さん", "先生", "氏", "様")
 def open_speech(minutes: Minutes) -> list[str]:
     """Return the texts of the minutes' utterances outside closed-session items, to be checked for names.
 
-    Returns `[]` for minutes that were imported or created by an earlier release.
+    Returns `[]` for minutes that were imported or are still in an earlier release's format.
     """
     if not minutes.follows_record:
         return []

@@ -38,7 +38,7 @@ def ordered_utterances(minutes: Minutes, lines: Sequence[Line] | None = None) ->
     """Return the minutes' utterances in print order.
 
     Until the minutes are finalized, the lines generated from the meeting's record are rebuilt as unsaved objects.
-    Minutes that were imported or begun before release 0.8.0 have only their stored lines.
+    Minutes that were imported, or are still in the format from before release 0.8.0, have only their stored lines.
     """
     stored = list(minutes.utterances.select_related("item"))
     rows = [row for row in stored if not row.is_removed]

@@ -35,7 +35,7 @@ class CouncilLetterQuerySet(PaperQuerySet):
 
 
 class CouncilLetter(Dispatched, CountedSaves, FrozenOnceIssued, HasPage):
-    """A consultation letter (諮問書) or opinion (答申書), storing all the text that it prints.
+    """A consultation letter (諮問書) or opinion (答申書), with its own texts or an uploaded PDF.
 
     It belongs to a consultation (諮問), which may span several meetings.
     """

@@ -115,7 +115,7 @@ def _new_companies(record: RecordVersion, other: RecordVersion, name: str) -> li
 
 
 def _changed_categories(before: RecordVersion, record: RecordVersion) -> dict[str, str]:
-    """Return a dict from label to description for each changed answer on whether a record includes sensitive data.
+    """Return a dict from label to description for a record's changed answers on sensitive and My Number data.
 
     The printed record (記録票) does not show these answers. A first answer of "not included" (含まない) is no change
     from what the council has heard.
@@ -130,7 +130,10 @@ def _changed_categories(before: RecordVersion, record: RecordVersion) -> dict[st
 
 
 def _effective_date_text(record: RecordVersion) -> str:
-    """Return the record's end, start or change date as its sheet prints it, which may be only a month."""
+    """Return "until" (まで) with the record's end date if it has one, or else its change or start date, or "".
+
+    The change or start date is worded as on the record's sheet, and may be only a month.
+    """
     if record.ends_on is not None:
         return f"{format_date(record.ends_on)}まで"
     names = ["changed_on" if record.is_change else "linked_on", "period_from", "continues_from"]

@@ -24,9 +24,10 @@ def require_readable(meeting: Meeting, paper: MeetingPaper | None, user: User) -
 
 
 def require_visible(proposals: QuerySet[Proposal], user: User) -> None:
-    """Raise DomainError if any proposal was withdrawn or is back with its department, and `user` may not view it.
+    """Raise DomainError if any proposal is no longer before the council, and `user` may not view it.
 
-    Users who distribute the council's papers are exempt, since they have them anyway.
+    Such a proposal was withdrawn, or went back to its department and has not been accepted again. Users who distribute
+    the council's papers are exempt, since they have them anyway.
     """
     if not rules.may(user, "distribute_papers"):
         taken_back = proposals.exclude(status__in=BEFORE_THE_COUNCIL)

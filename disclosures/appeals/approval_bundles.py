@@ -43,7 +43,7 @@ def sibling_drafts(letter: Letter, kind: str) -> list[Letter]:
 
 
 def is_drafted_ahead(letter: Letter) -> bool:
-    """Return whether the consultation (諮問) or ruling (裁決) that the letter belongs to is still to be made."""
+    """Return whether the letter belongs to a consultation (諮問) not yet made, or to a draft ruling (裁決)."""
     if letter.appeal is None:
         return False
     lead_kind = LEADS.get(letter.kind, letter.kind)

@@ -44,7 +44,10 @@ def store_board_opinion(appeal: Appeal, pdf: bytes, actor: Actor) -> StoredFile 
 
 
 def read_board_opinion(appeal: Appeal, stored: StoredFile, *, actor: Actor) -> bytes:
-    """Return the decrypted opinion PDF and log the access. Raises CaseKeyErased, Discarded or ContentChanged."""
+    """Return the decrypted opinion PDF and log the access.
+
+    Raises NotPermitted, CaseKeyErased, WardKeyMissing, Discarded or ContentChanged.
+    """
     content = issued_pdfs.decrypted_content(stored)
     note_look(appeal.case, purpose="答申書の閲覧", actor=actor)
     return content

@@ -221,7 +221,10 @@ def notice_of(appeal: Appeal) -> Letter | None:
 
 
 def documents_of(appeal: Appeal) -> list[Document]:
-    """Return the documents that the appeal concerns, in the order of the reviewing authority's (審査庁) letter."""
+    """Return the appealed decision's documents that the reviewing authority (審査庁) holds.
+
+    They include those found after a ruling. An appeal against inaction (不作為) has none.
+    """
     if appeal.outcome is None:
         return []
     holders = ResponsibleOrgans(appeal.case)
@@ -264,7 +267,10 @@ def parts_after(appeal: Appeal) -> list[DecryptedPart]:
 
 
 def ruled_parts(case: DisclosureRequest) -> dict[Document, tuple[list[DecryptedPart], str]]:
-    """Return a dict from each document of an overturned decision to its currently withheld parts and a status note."""
+    """Return a dict from each document of an overturned decision to its withheld parts and a status note.
+
+    The parts are those that the new decision withholds, so a draft decision gives none.
+    """
     found: dict[Document, tuple[list[DecryptedPart], str]] = {}
     rulings = filter(overturns, prefetches.active_rows(case, "appeals"))
     for appeal in sorted(rulings, key=lambda one: (one.ruled_on, one.pk)):

@@ -213,7 +213,7 @@ class ConsultAppealForm(TwoColumnForm):
     def of(appeal: Appeal) -> dict[str, Any]:
         """Return the initial date and number of the appeal's consultation of the review board.
 
-        The date defaults to today. It is already stored if the consultation letter (諮問書) was issued.
+        The date defaults to today. It is already stored if the consultation letter (諮問書) is recorded as sent.
         """
         return {"consulted_on": appeal.consulted_on or timezone.localdate(), "number": appeal.consultation_number}
 

@@ -77,7 +77,8 @@ def unsent_notices(appeal: Appeal) -> set[str]:
 def letter_task_fields(case: DisclosureRequest, appeals: Sequence[Appeal]) -> dict[str, Any]:
     """Return the Task fields for the next action on a letter of these appeals, or {} if there is none.
 
-    Past the draft stage they include the key of the letter's own task, so that the home page lists the action once.
+    For an approved, returned or issued letter they include the key of its own task, so that the home page lists the
+    action once.
     """
     keys = {appeal.pk for appeal in appeals}
     letters = [letter for letter in prefetches.all_rows(case, "letters") if letter.appeal_id in keys]

@@ -118,7 +118,8 @@ def require_no_execution(appeal: Appeal) -> None:
 def last_day_to_apply(outcome: Outcome, told_on: date) -> date | None:
     """Return the requester's deadline (申出の期限) to ask for a disclosure, notified on `told_on`, to be carried out.
 
-    Returns None while an appeal suspends the disclosure (執行停止). The period starts again when the suspension ends.
+    Returns None if the deadline policy sets no limit, or while an appeal suspends the disclosure (執行停止). The period
+    starts again when the suspension ends.
     """
     ends = [stay.ended_on for stay in stays_of(outcome)]
     return None if None in ends else application_deadline(policy_of(outcome.case), max([told_on, *filter(None, ends)]))

@@ -100,7 +100,8 @@ def _stay(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
 def _hearing(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
     """Yield the steps of the appeal's hearing, from a correction order to the notice of its conclusion.
 
-    Each letter is drafted from the previous one, so it is not the next step while that one awaits approval (決裁).
+    The consultation letter (諮問書) is drafted from the defence (弁明書), so its steps are optional while the defence
+    is outstanding.
     """
     orders = list(_notices(progress, appeal, LetterKind.ORDER))
     is_mended = not (orders and open_order(prefetches.of(appeal, "appeal_events")))
@@ -299,8 +300,8 @@ def _decision_to_enter(progress: RequestProgress, appeal: Appeal) -> Iterator[St
 def _new_decision(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
     """Yield the steps for the new decision after an overturning ruling, and for its notice.
 
-    If the ruling allows several results, or parts may be withheld, the decision is entered before its letter is
-    drafted.
+    For a disclosure request, or if the ruling allows several results, entering the decision comes before drafting its
+    letter.
     """
     if appeal.outcome is None or not overturns(appeal):
         return

@@ -71,7 +71,7 @@ class StaysToDecide(TaskSource):
 class AppealsUnderWay(TaskSource):
     """Tasks for requests with an unfinished appeal.
 
-    A request whose decision deadline is still running is left out, because its own task covers the appeal.
+    An undecided request whose deadline is still running is left out, because it has a task of its own.
     """
 
     code = "appeals"

@@ -87,7 +87,7 @@ class ShownAppeal:
 
 
 def appeals_shown(case: DisclosureRequest, *, reads: bool) -> list[ShownAppeal]:
-    """Return the request's active appeals, prepared for display.
+    """Return the request's appeals that are not struck out, prepared for display.
 
     Texts and names are decrypted only if `reads` is true.
     """

@@ -67,7 +67,8 @@ class NumberForm(ConditionalForm):
 class DecisionForm(NumberForm, DecideRequestForm):
     """A form for the decision on a request, shown beside the departments' answers.
 
-    No result is preselected, and the rarely used fields are collapsed.
+    A result is preselected only if the draft decision or `initial` has one. The rarely used fields are in a collapsible
+    section.
     """
 
     GROUPS = (
@@ -285,7 +286,7 @@ class RowsForm(LetterForm):
         return edited
 
     def add_prefix(self, field_name: str) -> str:
-        """Return the field's HTML name, which for a text field ends in a checksum of its draft text.
+        """Return the field's HTML name, which for a drafted text, line or value ends in a checksum of that draft.
 
         If a different decision drafts a different text, the name changes, so the old input does not overwrite it.
         """

@@ -27,7 +27,8 @@ NAMES = tuple(_FIELDS)
 def fields_for(user: User) -> dict[str, forms.Field]:
     """Return form fields for the unset sender details; {} if none are missing or the user may not edit them.
 
-    The name of the municipality's head is optional, so it is requested only along with the others.
+    It is also {} while the municipality has no name. The name of its head is optional, so it is requested only along
+    with the others.
     """
     ours = municipality.current()
     unset = [name for name in ("address", "telephone") if not getattr(ours, name)]

@@ -188,8 +188,7 @@ class RequestCasePage(CasePage[Letter]):
     def _beside(self, steps: list[Step], shown: dict[str, Any]) -> dict[str, object]:
         """Return the template context for the letter shown beside the form, and log the access.
 
-        This is the current step's letter; otherwise one that was selected or is in progress, or the decision notice
-        until the request is closed.
+        This is the current step's letter, or else an issued one that the user selected, or else the `offered_letter`.
         """
         if "view_letter" not in self.may or self.is_standby:
             return {}

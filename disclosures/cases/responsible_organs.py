@@ -71,10 +71,10 @@ class ResponsibleOrgans:
         return organs or [None]
 
     def departments(self, *, absent: bool = False) -> list[Department]:
-        """Return the referred departments that hold the data or have yet to answer; with `absent`, those that do not
-        hold it.
+        """Return the departments that were asked about the request and hold the data or have yet to answer.
 
-        If none match, return all departments to which the request was referred.
+        With `absent`, return those that do not hold it. If none match, return all that were asked or, if none were,
+        those that earlier disclosed the data.
         """
         asked = [row for row in self._referrals.values() if not row.is_removed]
         return [row.department for row in asked if (row.is_held is False) == absent] or self._asked()
@@ -98,9 +98,10 @@ class ResponsibleOrgans:
         return list(dict.fromkeys(organ for row in outcomes for organ in self.of_outcome(row)))
 
     def of_document(self, document: Document, chosen: Organ = None) -> list[Organ]:
-        """Return the organs that hold the document.
+        """Return the organs (実施機関) that hold the document.
 
-        For a document that the office entered itself, this is `chosen`, or else every organ that holds any data.
+        For a document found after an appeal, these are the appeal's reviewing authorities. For another that the office
+        entered itself, this is `chosen`, or else every organ that may hold the request's data.
         """
         if document.found_after_id:
             appeals = prefetches.all_rows(self.case, "appeals")

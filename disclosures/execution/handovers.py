@@ -25,7 +25,10 @@ class DisclosedDocument(NamedTuple):
 
     @property
     def is_left(self) -> bool:
-        """Whether the document still has to be handed over, which keeps the request from being closed."""
+        """Whether the document still has to be handed over: it was not, or its copy came back undelivered.
+
+        A document that was given up does not count.
+        """
         return (self.is_returned or not self.methods) and not self.is_given_up
 
     @property

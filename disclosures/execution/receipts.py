@@ -14,7 +14,7 @@ from disclosures.models import Execution, Method, Outcome, Payment
 
 
 def receipt_values(outcome: Outcome, amount: int, paid_on: date) -> dict[str, int]:
-    """Return the copy counts and postage to store on a new payment, so that its printed receipt never changes."""
+    """Return the copy counts and postage to store on a new payment, so that they stay fixed on its receipt."""
     plan = HandoverPlan(outcome, paid_on)
     unpaid = [row for row, settlement in plan.account.settlements.items() if settlement.owed]
     quantity, postage = _covered(plan, amount, unpaid)

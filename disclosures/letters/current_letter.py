@@ -20,10 +20,10 @@ def void_letter_labels(case: DisclosureRequest) -> dict[int, str]:
 
 
 def offered_letter(case: DisclosureRequest, letters: Sequence[Letter]) -> Letter | None:
-    """Return the letter to show on the request's page: the last one issued, or a later draft; None if none qualifies.
+    """Return the letter to show on the request's page: the last one issued, or a later submitted draft.
 
-    Letters whose basis was cancelled or changed are skipped. A sent letter qualifies only if it is about a decision,
-    and only while the request's status is DECIDED.
+    Return None if none qualifies. Letters whose basis was cancelled or changed are skipped. A sent letter qualifies
+    only if it is about a decision, and only while the request's status is DECIDED.
     """
     keeps_sent = case.status == RequestStatus.DECIDED
     live = [one for one in letters if one.stage in UNDER_WAY or (keeps_sent and one.outcome_id and one.sent_on)]

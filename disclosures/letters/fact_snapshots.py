@@ -280,8 +280,9 @@ def _matches_request(
 ) -> bool:
     """Return whether a section's `text` matches `known`, the request's value of the fact `name`.
 
-    A table must have the same rows. Each title and reason must satisfy `agree`, unless the request's version contains
-    redacted words, which the writer has to remove.
+    A date, amount or name need only occur in the text. A table must have the same rows. Its titles, and in a decision
+    notice its reasons, must satisfy `agree`, unless the request's version contains redacted words, which the writer has
+    to remove.
     """
 
     def is_same(entered: str, printed: str) -> bool:

@@ -21,7 +21,7 @@ from nerima_core.organization.municipality import organ_name
 
 
 def warnings_of(letter: Letter, words: Words) -> Iterator[str]:
-    """Yield all warning messages about a draft letter."""
+    """Yield warning messages about a draft letter's content, such as its reasons, dates and contact details."""
     yield from refusal_reasons.reason_warnings(letter, words)
     yield from fact_snapshots.rewording_warnings(words)
     yield from value_warning_messages(letter, words)

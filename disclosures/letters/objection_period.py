@@ -18,7 +18,10 @@ _UNMET_WISH = re.compile(r"ご希望(?:（.*?）|の「.*?」)のとおり(?=に
 
 
 def first_day(letter: Letter) -> date | None:
-    """Return the earliest date for the disclosure that the letter announces, or None if no third party objects."""
+    """Return the earliest open day on which the letter's decision may be carried out despite an objection.
+
+    Return None if the letter is about no decision, or no third party objects.
+    """
     if letter.outcome is None:
         return None
     letter.outcome.case = letter.case
@@ -36,9 +39,10 @@ def first_day(letter: Letter) -> date | None:
 
 
 def waits_since(letter: Letter) -> date | None:
-    """Return the date of the decision or ruling that starts the two-week waiting period of the letter's addressee.
+    """Return the date of the decision or ruling that starts the waiting period of the letter's addressee.
 
-    The addressee is a third party. Return None if there is no such decision or ruling yet.
+    The addressee is a third party, and under the Act the period is at least two weeks. Return None if there is no such
+    decision or ruling yet.
     """
     if letter.appeal is None:
         return letter.outcome.decided_on if letter.outcome else None

@@ -45,7 +45,7 @@ from nerima_core.organization.municipality import organ_name
 
 @request_cached
 def stored_letter(key: int) -> Letter:
-    """Return the letter with this primary key, cached for the HTTP request.
+    """Return the letter with this primary key, cached inside a `request_cache_scope`.
 
     A view that has already loaded the letter can fill the cache with `request_cache.remember`.
     """

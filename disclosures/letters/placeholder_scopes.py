@@ -81,9 +81,9 @@ def placeholders(layout: Layout) -> dict[str, str]:
 
 
 def placeholder_error(layout: Layout, path: Path, text: str, essentials: Collection[str]) -> str:
-    """Return an error message if `text` uses placeholders that do not suit the layout's part at `path`; otherwise "".
+    """Return an error message if the placeholders or blanks in `text` do not suit the layout's part at `path`.
 
-    `essentials` are legally required phrases, whose lines an empty placeholder must not remove.
+    Otherwise return "". `essentials` are legally required phrases, whose lines an empty placeholder must not remove.
     """
     if fault := unnamed_blank_error(path, text):
         return fault

@@ -28,7 +28,8 @@ def as_notified(text: str) -> str:
 def citation(decision: Decision, organ: Organ) -> str:
     """Return a phrase that cites a decision by its date, result and notice.
 
-    Example: 「令和6年7月1日付けの「部分開示」の決定（令和6年7月1日付け6総第1号で通知）」.
+    Example: 「令和6年7月1日付けの「部分開示」の決定（令和6年7月1日付け6総第1号で通知）」. The decision's date is left
+    out if the notice has a different one.
     """
     sent = prefetches.issued(decision.outcome.case, LetterKind.DECISION, outcome=decision.outcome, appeal=None)
     own = next((one for one in sent if one.organ in (organ, None)), None)

@@ -43,8 +43,7 @@ def postpone_offered_days(letter: Letter, words: Words, since: date, offered: Se
     """Postpone the visit dates that a draft letter offers, if its new date leaves the requester too little notice.
 
     `since` is the letter's former date. The period keeps its length, as `_RULE` explains to users; one that is wholly
-    past is left alone. If the letter grants a preferred date or corrects an earlier letter, only a first day that has
-    become impossible is moved.
+    past is left alone. If the dates are fixed (`_are_fixed`), only a first day that has become impossible is moved.
     """
     earliest = max(letter.paper_day, objection_period.first_day(letter) or date.min)
     if not offered or _are_fixed(letter, words):
@@ -66,9 +65,9 @@ def postpone_offered_days(letter: Letter, words: Words, since: date, offered: Se
 
 
 def _are_fixed(letter: Letter, words: Words) -> bool:
-    """Return whether the visit dates must not move: the letter grants a preferred date, or corrects an earlier letter.
+    """Return whether the visit dates that a letter offers must not move, because the requester relies on them.
 
-    The requester relies on such dates.
+    That is so if it grants a preferred date, or if its periods count from a pinned date, as in a correction.
     """
     return granted_day(letter) is not None or COUNTED_FROM in words
 

@@ -86,7 +86,7 @@ class FeeSchedule(Dated):
 class ExecutionPolicy(TrackedModel):
     """The default dates, hours, place and postage that disclosure notices offer (開示の実施の設定, 令第24条第1項).
 
-    There is one row. The case page prompts for any value that is empty.
+    Only one row is used. The case page prompts for a value that is empty and has no fallback.
     """
 
     MOST_DAYS, USUAL_SHEETS = 365, 10

@@ -57,7 +57,7 @@ class Reading(models.TextChoices):
 
 
 class OriginalPage(AboutRequest, TrackedModel):
-    """One page of an uploaded original (原本のページ). `lock` increases with every change to the page or its marks."""
+    """One page of an uploaded original (原本のページ). `lock` increases when its settings or marks change."""
 
     case = models.ForeignKey(DisclosureRequest, models.PROTECT, related_name="+", verbose_name="開示等請求")
     original = models.ForeignKey(Original, models.PROTECT, related_name="pages", verbose_name="原本")
@@ -210,7 +210,8 @@ class Copy(AboutRequest, TrackedModel):
 class CopyPolicy(Dated):
     """The setting for whether a second person must check a redacted copy (写しの確認の方針).
 
-    If several rows are in force, the one that began last applies. Without a row, the check is required.
+    If several rows are in force, the one that began last applies. Without a row, the check is required, unless the
+    municipality is set up for a single officer.
     """
 
     is_check_waived = models.BooleanField(

@@ -181,7 +181,8 @@ class RedactionState:
     def fingerprint(self) -> int:
         """A digest of the redaction state.
 
-        It changes with every edit or undo of a page or mark, and with the decision.
+        It changes with every edit or undo of a page or mark, with the withheld parts and their reasons, and with a
+        ruling that overturns the decision.
         """
         parts = [(part.key, part.reason) for part in self.basis.parts]
         pages = [(leaf.pk, leaf.lock) for leaf in self.leaves]

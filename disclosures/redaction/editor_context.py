@@ -88,7 +88,7 @@ class Thumb(NamedTuple):
 class EditorScreen:
     """The data for showing one page in the redaction editor.
 
-    By default it shows the first unchecked page and selects that page's first suggestion.
+    By default it shows the first unchecked page and selects the first suggestion there that is likely personal data.
     """
 
     def __init__(

@@ -89,7 +89,7 @@ def found_names(case: DisclosureRequest) -> dict[int, list[str]]:
 
 
 def names_in(case: DisclosureRequest, text: str) -> list[str]:
-    """Return the names detected in any of the request's originals that occur in `text`."""
+    """Return the names detected in the request's originals that occur in `text`. Rejected marks are ignored."""
     names = {name for of_document in found_names(case).values() for name in of_document}
     return sorted(name for name in names if _has_word(folded(text), folded(name)))
 

@@ -21,7 +21,7 @@ _SLACK = 0.25  # points; a box is burnt in one dot larger on each side
 class Content(NamedTuple):
     """A redaction mark's content: its boxes on the unrotated page, the text under them, and the text around them.
 
-    `kind` is the label of a suggestion's type.
+    `kind` is a label for display, such as a suggestion's type.
     """
 
     boxes: Sequence[Box]

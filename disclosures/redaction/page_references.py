@@ -145,9 +145,10 @@ def cautions(letter: Letter, words: Mapping[str, Any]) -> Iterator[str]:
 
 
 def title_cautions(letter: Letter, words: Mapping[str, Any], step: str) -> Iterator[str]:
-    """Yield warnings about possible names in the document titles of a decision notice that nobody has reviewed.
+    """Yield warnings about possible names in the document titles of a decision notice.
 
-    `step` names the action before which to check them, such as 「発出」 (issue).
+    There are none if the titles contain a blacked-out word, which is an error instead. `step` names the action before
+    which to check them, such as 「発出」 (issue).
     """
     if letter.kind != LetterKind.DECISION:
         return

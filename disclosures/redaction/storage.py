@@ -56,7 +56,7 @@ def register_purposes() -> None:
 def keep(purpose: str, document: Document | Referral, content: bytes, actor: Actor) -> StoredFile:
     """Store `content` as a file encrypted with the request's key.
 
-    The file is named after the document's number, never after the upload.
+    The file is named after `str(document)`, never after the upload.
     """
     stored = issued_pdfs.keep_encrypted(purpose, document, content, key=document.case.key, purpose=purpose, actor=actor)
     assert stored is not None  # noqa: S101

@@ -23,7 +23,7 @@ _NO_NEW_DECISION = "裁決に基づく決定と、その開示しない部分を
 class WithheldPart(NamedTuple):
     """A withheld part (不開示部分) of a document, decrypted.
 
-    `row` is the id of its `Withholding`, or None for a part of the decision after a ruling.
+    `row` is the id of its `Withholding`, or None if the part was looked up through an appeal's ruling.
     """
 
     key: int

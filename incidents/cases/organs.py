@@ -21,7 +21,10 @@ def organ_of(department: Department) -> str:
 
 
 def organs_of(incident: Incident) -> list[str]:
-    """Return the names of the organs (実施機関) that hold the incident's data. The first one signs its documents."""
+    """Return the names of the organs (実施機関) that hold the incident's data.
+
+    The first usually signs its documents.
+    """
     return list(dict.fromkeys(holder.organ for holder in holders_of([incident.pk])[incident.pk] if holder.organ))
 
 

@@ -33,7 +33,7 @@ from nerima_core.web.steps import Button, PendingEvent, Step, StepLink
 
 class IncidentProgress(ReportSteps, NoticeSteps, PublicationSteps):
     def steps(self) -> list[Step]:
-        """Return the incident's steps in the order in which they fall due.
+        """Return the incident's steps in the usual order of work.
 
         A cancelled incident shows only the reports already sent and the steps that retract what was announced.
         """

@@ -120,7 +120,10 @@ def _find_total(figures: list[Figure], places: list[int]) -> int | None:
 
 
 def _require_within(whole: Figure, parts: list[Figure]) -> None:
-    """Raise ValueError if the exact parts exceed an exact total."""
+    """Raise ValueError if the parts that are exact or "at least" add up to more than an exact total.
+
+    A part labelled "of which" (うち) is not added.
+    """
     added = [part for part in parts if not part.of_what.startswith(_PART_OF_PREVIOUS)]
     least = sum(part.value or 0 for part in added if part.certainty in (Certainty.EXACT, Certainty.AT_LEAST))
     if whole.certainty == Certainty.EXACT and least > (whole.value or 0):

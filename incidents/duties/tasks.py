@@ -58,7 +58,7 @@ def acceptance_task_fields(case: Incident, duties: Duties) -> dict[str, str]:
 def report_task_fields(label: str, law: Law, duties: Duties) -> dict[str, str]:
     """Return the verb, button label and duty name for the task to send a report to the Commission.
 
-    They name the law if the incident is reported under more than one.
+    The verb and the duty name include the law if the incident must be reported under another law too.
     """
     name = label
     laws = {deadline.law for deadline in duties.deadlines} | {follow_up.law for follow_up in duties.follow_ups}

@@ -54,7 +54,10 @@ def _is_beyond_drafting(release: Statement, version: AccountVersion) -> bool:
 
 
 def bundle_of(paper: Statement) -> list[Statement]:
-    """Return the letter and press release that share an approval with `paper`, letter first, or else just `[paper]`."""
+    """Return the draft letter and press release that share an approval with `paper`, letter first.
+
+    Return just `[paper]` if no other draft shares it.
+    """
     if paper.kind not in (StatementKind.NOTICE, _RELEASE) or paper.pk is None:
         return [paper]
     dispatch = dispatch_for_draft(kinds.get(Statement.PAPER_KIND), paper)
@@ -66,8 +69,9 @@ def bundle_of(paper: Statement) -> list[Statement]:
 
 
 def issued_lead(release: Statement) -> Dispatch | None:
-    """Return the issue record (Dispatch) of the letter that shares this press release's approval, or
-    None if unissued.
+    """Return the issue record (Dispatch) of the letter that shares this press release's approval.
+
+    Return None if there is no such letter, or if it is unissued, replaced or cancelled.
     """
     lead: Dispatch | None = dispatch_for_draft(kinds.get(Statement.PAPER_KIND), release).lead
     return lead if lead and lead.is_in_force else None

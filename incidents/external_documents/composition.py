@@ -58,8 +58,8 @@ Wording = Mapping[str, Any]
 class Subject:
     """One incident as an outward document describes it: its public explanation and what was announced before.
 
-    `earlier_days` are the dates of the earlier documents that all readers have received. `updated` names the parts that
-    differ from the earlier documents, whoever received them.
+    `earlier_days` are the dates of the earlier documents that this one follows up; it is empty if some readers have had
+    none. `updated` names the parts that differ from the earlier documents, whoever received them.
     """
 
     account: PublicExplanation

@@ -56,7 +56,7 @@ def versions_of(paper: Statement) -> list[AccountVersion]:
 def require_current(draft: Statement) -> None:
     """Raise AccountNotReady unless the draft's public explanations and contact details are current enough to issue it.
 
-    A draft from release 1.0.0 needs no explanation version.
+    A draft from release 1.0.0, which has no explanation version, is refused only if an explanation needs review.
     """
     for incident in incidents_of(draft):
         if draft.account_version_id or explanation_status(incident).needs_review:
@@ -195,9 +195,9 @@ def changes_since_issue(paper: Statement) -> list[ChangedFact]:
 
 
 def added_texts(paper: Statement) -> list[tuple[str, str]]:
-    """Return (label, text) pairs for the document's sections, title and issuer, keeping only the text that users added.
+    """Return (label, text) pairs for the document's sections, title and issuer, without their generated text.
 
-    That is the text which did not come from a confirmed public explanation.
+    If the document was not made from a public explanation, its sections and title are returned whole.
     """
     places = []
     for section in active_sections(paper):

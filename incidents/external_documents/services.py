@@ -41,10 +41,10 @@ def write_paper(
 ) -> Statement:
     """Save a new or existing draft, with `texts` mapping section keys to text.
 
-    Raises the same errors as `edit_statement`.
-
     `with_release=True` bundles the letter with a press release under one approval, False unbundles it, and None leaves
     that unchanged.
+
+    Raises the errors of `draft_statement` and `edit_statement`, and DomainError if no press release can be bundled.
     """
     if paper.pk is None:
         paper = services.draft_statement(paper.incident, kind=paper.kind, law="", paper_day=on, actor=actor)

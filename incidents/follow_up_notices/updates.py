@@ -110,7 +110,8 @@ class Update:
 def possibly_needing_updates(incidents: QuerySet[Incident]) -> QuerySet[Incident]:
     """Filter to the incidents that may need a follow-up notice or a correction of the public page.
 
-    An incident that was closed or cancelled in an earlier software version needs no follow-up document.
+    A closed or cancelled incident counts only if it has `owes_updates`, which earlier software versions did not set, or
+    is on the public page.
     """
     ended = (IncidentStatus.CLOSED, IncidentStatus.CANCELLED)
     is_left = Q(status__in=ended, owes_updates=True) & ~Q(pk__in=disposed_incidents().values("document"))

@@ -45,7 +45,10 @@ class DepartmentDirectory:
         return any(row.kind == DepartmentKind.SECTION for row in self.book.by_key.get(name_key(name), []))
 
     def tied(self, shared: Iterable[Shared | IncidentDepartment], day: PartialDate) -> dict[str, Department]:
-        """Return a dict from each name in `shared` to the department that it refers to for an incident on `day`."""
+        """Return a dict from name in `shared` to the department that it refers to for an incident on `day`.
+
+        A name that matches no department, or several, is left out.
+        """
         return tied(self.book, [one.name for one in shared], day, self.today)
 
     def are_same(self, said: Sequence[Shared], stored: Sequence[Shared | IncidentDepartment], day: PartialDate) -> bool:

@@ -28,8 +28,8 @@ class TextWarning(NamedTuple):
     """A warning about the text in which the municipality explains an incident to the public.
 
     The privacy office must change the text, or confirm it by checking the box labelled `sentence`. `is_name` marks a
-    warning about a possible name, whose confirmation also applies to later versions. `part` names the field whose text
-    is older than the incident's facts.
+    warning about a possible name or internal remark, whose confirmation also applies to later versions. `part` names
+    the field whose text is older than the incident's facts.
     """
 
     key: str

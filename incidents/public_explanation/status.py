@@ -110,7 +110,7 @@ class ExplanationStatus:
 def explanation_statuses(incidents: Sequence[Incident]) -> dict[int, ExplanationStatus]:
     """Return a dict from incident ID to the status of its public explanation.
 
-    It takes five queries for any number of incidents, or one if none has an explanation.
+    It takes at most five queries for any number of incidents, provided that their `kind` is already loaded.
     """
     rows: dict[int, list[AccountVersion]] = defaultdict(list)
     for row in AccountVersion.objects.filter(incident__in=[incident.pk for incident in incidents]):

@@ -41,7 +41,8 @@ def damage_sentence(damage: str, *, is_harmless: bool) -> str:
 class PublicExplanation:
     """One version of an incident's public explanation: the office's texts and the public facts as of its confirmation.
 
-    Only `state` describes the harm and the recovery. With no arguments, it is the empty explanation.
+    `state` is the text on what became of the data, such as a leak or its recovery. With no arguments, it is the empty
+    explanation.
     """
 
     number: int = 0

@@ -49,7 +49,8 @@ def dated(statement: Statement, day: date) -> Statement:
 def head_facts(statement: Statement) -> list[Fact]:
     """Return the issuer and the title that an incident's document should print, as of its date.
 
-    The facts `issuer` and `title` are named after the fields that they fill.
+    The facts `issuer` and `title` are named after the fields that they fill. For a document that is not a report to the
+    Commission, see `drafts.head_facts`, which may return other facts.
     """
     if not statement.law:
         return drafts.head_facts(statement)

@@ -71,8 +71,8 @@ def last_mail_address() -> str:
 def former_staff_in(contact: str) -> list[str]:
     """Return the names of the privacy office's former staff who appear in a report's contact details.
 
-    A full name matches, and so does a family name that no current staff member shares. Return `[]` while the officer's
-    name (担当者) is still a placeholder.
+    A full name matches anywhere. A family name matches if it is given alone as the officer's name (担当者) and no
+    current staff member shares it. Return `[]` while the officer's name is still a placeholder.
     """
     if not contact or f"担当者　{TO_FILL}" in contact:
         return []

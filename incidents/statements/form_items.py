@@ -73,7 +73,10 @@ def _department(key: int) -> Department:
 
 
 def other_organ(statement: Statement) -> str:
-    """Return the name of the first organ (実施機関) that holds the incident's data, or "" if that is the mayor."""
+    """Return the name of the first organ (実施機関) that holds the incident's data.
+
+    Return "" if that is the mayor, or if no department is known.
+    """
     head = organ_name()  # must come first: `holders_of` names organs using the last loaded municipality
     holder = holders_of([statement.incident_id])[statement.incident_id][0]
     return "" if holder.organ == head else holder.organ

@@ -54,9 +54,9 @@ def hidden_from(actor: Actor) -> QuerySet[JointIncident]:
 
 
 def readable_statements(incident: Incident, actor: Actor) -> StatementQuerySet:
-    """Return the statements about the incident that `actor` may read.
+    """Return the statements about the incident, except unissued joint releases with an incident hidden from `actor`.
 
-    An unissued joint press release is included only if `actor` may see all its incidents.
+    It does not otherwise check that `actor` may read them.
     """
     return statements_about(incident).exclude(pk__in=_unreadable(actor)).with_disposal()
 

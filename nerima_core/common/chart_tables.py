@@ -32,7 +32,10 @@ class ChartLine:
 
 @dataclass(frozen=True)
 class ChartTable:
-    """A bar chart with its table. `what` describes what is counted; `remark` explains why, if there are no lines."""
+    """A bar chart with its table.
+
+    `what` describes what is counted. `remark` is a note shown at the bottom, such as why there are no lines.
+    """
 
     code: str
     heading: str

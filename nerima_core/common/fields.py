@@ -68,10 +68,11 @@ def to_partial_date(value: Any) -> PartialDate:
 
 
 class PartialDateFormField(forms.Field):
-    """A text input for a partial date (部分日付). It cleans to a PartialDate that keeps the text as entered.
+    """A text input for a partial date (部分日付), which cleans to a PartialDate.
 
-    A date without a year, such as 「12/24」, means the nearest such day on `side` of today (past or future). By
-    default, `side` is inferred from the label.
+    The text is kept as entered, unless it has to be completed or a time of day is dropped. A date without a year, such
+    as 「12/24」, means the nearest such day in the direction `side` from today. By default, `side` is inferred from the
+    label.
     """
 
     default_error_messages = {"too_long": f"日付は{MAX_TYPED}文字までで入力してください。"}
@@ -82,7 +83,10 @@ class PartialDateFormField(forms.Field):
 
     @property
     def side(self) -> DateDirection:
-        """Whether the field expects a past or a future date: the `side` argument, else inferred from the label."""
+        """Where the date is expected to lie: in the past, in the future, about due, or on either side of today.
+
+        This is the `side` argument if given, else it is inferred from the label.
+        """
         said = (side for side, words in _SIDES.items() if words.search(str(self.label or "")))
         return self._side or next(said, DateDirection.EITHER)
 

@@ -41,8 +41,7 @@ def kept_until(finished: date, years: int) -> int:
 def label(year: int) -> str:
     """Return the Japanese name of a fiscal year: 令和3年度 for 2021, 令和元年度 for 2019.
 
-    The era is that of December 31, so a year in which the era changes gets the new name, but 昭和63年度 does not become
-    平成0年度. Raises ValueError for a year before 1873.
+    The era is that of December 31 of `year`, so 1988 is 昭和63年度, although 平成 began before that fiscal year ended.
     """
     era = era_of_fiscal_year(year)
     return f"{era.name}{year_text(era.year_of(year))}年度"

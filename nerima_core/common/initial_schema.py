@@ -42,7 +42,8 @@ def create_initial_schema(connection: BaseDatabaseWrapper) -> int:
 def _apps_to_replay(loader: MigrationLoader) -> set[str]:
     """Return the labels of the apps whose migrations must run one by one.
 
-    These are third-party apps, apps whose migrations run code or SQL, and all apps that they depend on.
+    These are third-party apps, apps whose migrations run code or SQL that is not `elidable`, and all apps that they
+    depend on.
     """
     graph, own = loader.graph, project_labels()
     labels = {app for (app, _), node in graph.nodes.items() if app not in own or not _changes_schema_only(node)}

@@ -143,10 +143,7 @@ def cache_scope(*, reads_on_demand: bool = False) -> Iterator[None]:
 
 
 def current() -> Municipality:
-    """Return the municipality's details, with one query unless they are already cached for this request or job.
-
-    Staff pages and public pages have always loaded them.
-    """
+    """Return the municipality's details, with one query unless they are already cached for this request or job."""
     scope = _scope.get()
     return scope.found if scope and scope.found else remember(_process.read())
 

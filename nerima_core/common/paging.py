@@ -33,8 +33,9 @@ def page_of(
 ) -> ListPage:
     """Return the page of `rows` that `?page=` requests, or the first or last page if that number is invalid.
 
-    This takes two queries, or one if `total` is given. The page's links keep all other query parameters. `shown` is a
-    QuerySet in the same order as `rows` but without its filters; the page's rows are fetched from it by key.
+    A QuerySet takes up to two queries, or one if `total` is given. The page's links keep all other query parameters.
+    `shown` is a QuerySet in the same order as `rows` but without its filters; the page's rows are fetched from it by
+    key.
     """
     paginator = Paginator(rows, per_page)
     if total is not None:

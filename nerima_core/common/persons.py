@@ -37,8 +37,8 @@ class Persons:
 def parse(text: str) -> Persons:
     """Parse a count of persons, such as 「1,234人」, 「約1,200人」, 「900〜1,100人」 or 「不明」, into its bounds.
 
-    "About" (約, 程度) widens both bounds by half of the last significant digit's place, because the number may have
-    been rounded either way: 約1,200 is 1,150 to 1,250. Raises PersonsTextError.
+    If the count has both bounds, "about" (約, 程度) widens them by half of the last significant digit's place, because
+    the number may have been rounded either way: 約1,200 is 1,150 to 1,250. Raises PersonsTextError.
     """
     # The text is kept whole, so a remark beside the count is not lost.
     words = without_note(counts.count_in_brackets(text).value).value

@@ -14,7 +14,10 @@ _EVERY = 100
 
 
 class OutOfTime(BaseException):
-    """The request has exceeded its time limit. It is not an Exception, so code that skips failing rows lets it pass."""
+    """Raised to stop a request's work that has exceeded its time limit or is known to be slow.
+
+    It is not an Exception, so code that skips failing rows lets it pass.
+    """
 
 
 def listening(listener: Listener) -> AbstractContextManager[object]:

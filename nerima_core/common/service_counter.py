@@ -16,7 +16,7 @@ PLACE_TRAILS: list[Callable[[], list[str]]] = []
 
 
 def places() -> list[str]:
-    """Return every location that the service counter has had, with the current one last."""
+    """Return the locations of the service counter that the apps have ever saved, each app's current one last."""
     return [place for trail in PLACE_TRAILS for place in trail()]
 
 

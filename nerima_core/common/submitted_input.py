@@ -27,7 +27,7 @@ _PART = re.compile(r'^Content-Disposition: form-data; name="([^"]*)"\r\n\r\n(.*)
 
 
 def is_secret(name: str) -> bool:
-    """Return whether a field name indicates a password or secret. A form with such a field is never shown back."""
+    """Return whether a field name indicates a password or secret. `typed_in` returns nothing for such a form."""
     return "password" in name or name.startswith("secret_")
 
 

@@ -34,7 +34,8 @@ _adopted: dict[int, ExitStack] = {}  # by process ID
 def folder(*, is_large: bool = False) -> Iterator[Path]:
     """Yield an empty temporary folder that only this OS user can read, and remove it afterwards.
 
-    It is created in memory (/dev/shm) if there is room. With `is_large`, it is created in VAR_DIR, beside the database.
+    It is created in memory (/dev/shm) if there is room, else in the system's temporary folder. With `is_large`, it is
+    created in VAR_DIR.
     """
     has_room = os.access(_MEMORY, os.W_OK) and shutil.disk_usage(_MEMORY).free > _ROOM
     with _folder(Path(settings.VAR_DIR) if is_large else _MEMORY if has_room else _system_folder()) as path:

@@ -73,7 +73,7 @@ _LARGEST_KEY = 2**63 - 1  # the largest value of a bigint column
 
 
 def strip_invisible(text: str) -> str:
-    """Remove invisible characters and convert all line breaks to LF. Applied to all entered or imported text.
+    """Remove invisible characters and convert all line breaks to LF.
 
     A variation selector after a character is kept, and so is a joiner that a script or an emoji needs.
     """
@@ -97,7 +97,7 @@ def without_bidi_controls(text: str) -> str:
 
 
 def without_radicals(text: str) -> str:
-    """Replace each CJK radical character with the kanji that it looks like: 区⺠部 becomes 区民部."""
+    """Replace CJK radical characters with the kanji that they look like: 区⺠部 becomes 区民部."""
     return text.translate(_RADICALS) if _RADICAL.search(text) else text
 
 
@@ -135,7 +135,8 @@ def search_key(text: str) -> str:
 
     It applies NFKC and casefold (０１０２ = 0102, ㈱ = (株), half-width kana), converts hiragana to katakana and kanji
     variants to their usual form (柴﨑 = 柴崎, 髙 = 高, 𠮷 = 吉), drops invisible characters, and unifies dashes, tildes
-    and whitespace. Small kana stay distinct from large ones. Use the key only for comparing, never for display.
+    and whitespace. Small kana other than ヶ and ヵ stay distinct from large ones. Use the key only for comparing, never
+    for display.
     """
     key = _UNUSUAL.sub(lambda run: unicodedata.normalize("NFKC", run[0]), _ANY_UNSEEN.sub("", without_radicals(text)))
     key = unicodedata.normalize("NFKC", key.casefold())

@@ -44,7 +44,7 @@ def read() -> Marker | None:
 
 
 def remove() -> None:
-    """Delete the file that marks an unfinished upgrade. Its absence means that the data belongs to this release."""
+    """Delete the file that marks an unfinished upgrade, if it exists."""
     _path().unlink(missing_ok=True)
 
 

@@ -80,11 +80,11 @@ def htmx_redirect(request: HttpRequest, to: Any, **kwargs: Any) -> HttpResponse:
 
 
 def local_url(url: str) -> str:
-    """Return `url` if it is a page of this site, else an empty string."""
+    """Return `url` if it is a path on this site, beginning with "/"; otherwise ""."""
     is_local = url.startswith("/") and url.isprintable() and url_has_allowed_host_and_scheme(url, allowed_hosts=None)
     return url if is_local else ""
 
 
 def return_url(request: HttpRequest) -> str:
-    """Return the local URL in the request's `?next=`, or "" if it is missing or points to another site."""
+    """Return the request's `?next=` if it is a path on this site; otherwise ""."""
     return local_url(request.GET.get("next", ""))

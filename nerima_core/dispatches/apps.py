@@ -2,7 +2,7 @@ from django.apps import AppConfig
 
 
 class DispatchesConfig(AppConfig):
-    """The app for the approval (決裁), issue (発出) and sending of all other apps' letters, reports and notices."""
+    """The app for the approval (決裁), issue (発出) and sending of other apps' letters, reports and notices."""
 
     name = "nerima_core.dispatches"
     verbose_name = "決裁・発出"

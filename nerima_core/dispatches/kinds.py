@@ -26,7 +26,8 @@ Options = Mapping[str, Any]  # JSON values that are entered on the issue page an
 class Description:
     """The details of a document that the register of issued documents (発出簿) lists.
 
-    `title` must not name a person. With a `key`, the texts that users enter are stored encrypted.
+    `title` must not name a person. `key` encrypts the Dispatch's sealable fields, such as the approver's comment.
+    `number` is encrypted only with `is_number_private`.
     """
 
     title: str
@@ -142,7 +143,10 @@ class PaperKind:
         return dispatch.title[:150] if self.has_harmless_title else self.label
 
     def page(self, row: Any, options: Options) -> str:
-        """Return the finished document as HTML. An approval stays valid only while this output stays the same."""
+        """Return the finished document as HTML.
+
+        A change in this output voids the draft's approval, unless the workflow itself filled in a date.
+        """
         raise NotImplementedError
 
     def facts(self, row: Any) -> Sequence[Fact]:
@@ -234,9 +238,9 @@ class PaperKind:
         return ""
 
     def case_began_on(self, row: Any) -> date:
-        """Return the earliest date on which the document can have been approved or sent.
+        """Return the earliest date on which the document can have been approved or sent; by default `date.min`.
 
-        This is the date of a real event in the case, never the date on which a row was entered.
+        Return the date of a real event in the case, never the date on which a row was entered.
         """
         return date.min
 
@@ -266,7 +270,10 @@ class PaperKind:
         """Update the document's case after the document was cancelled, whether or not it had been sent."""
 
     def sending_note(self, row: Any, dispatch: Dispatch) -> str:
-        """Return sentences that tell the user what else happens when the document's sending is recorded."""
+        """Return a note for the page that records the document's sending, or "".
+
+        It may say what else then happens, what the user must still do, or why the document should not be sent.
+        """
         return ""
 
     def sending_cautions(self, row: Any) -> list[str]:
@@ -297,13 +304,13 @@ class PaperKind:
         return self.is_resent_as_new
 
     def draft_correction(self, row: Any, sentence: str, on: date, actor: Actor) -> Any:
-        """Create and return a new draft that copies the text of `row` and begins with `sentence`."""
+        """Create and return a new draft that corrects or resends `row`. It must print `sentence`, which cites `row`."""
         raise NotImplementedError
 
     def marks(self, keys: Collection[int]) -> dict[int, str]:
-        """Return a warning label, by key, for each of these documents whose basis (such as a decision) was cancelled.
+        """Return a warning label, by key, for each of these documents whose basis was cancelled or has changed.
 
-        Implementations should use a single query.
+        Such a basis is a decision or a meeting, for example. Implementations should use a single query.
         """
         return {}
 

@@ -90,7 +90,7 @@ class Status(models.TextChoices):
 class Approval(models.TextChoices):
     """The state of a document's approval (決裁).
 
-    `Dispatch.approval` is empty if no approval was requested, or if an edit has voided it.
+    `Dispatch.approval` is empty if no approval was requested, or if it was withdrawn or voided.
     """
 
     REQUESTED = "requested", "決裁待ち"
@@ -151,7 +151,8 @@ class DispatchQuerySet(TrackedQuerySet):
 class Dispatch(DepartmentScoped, SealableRow):
     """The record of the approval, issue and sending (決裁・発出の記録) of one document, identified by `kind` and `row`.
 
-    If the document is about a person, the texts that users enter here are encrypted with the case's key.
+    With a case's `key`, the sealable fields, such as the approver's comment, are encrypted. `title` and `number` are
+    not.
     """
 
     kind = models.CharField("種類", max_length=20)

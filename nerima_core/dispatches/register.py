@@ -51,9 +51,9 @@ def reused_numbers(dispatches: Iterable[Dispatch]) -> set[int]:
 
 
 def cancellation_labels(dispatches: Iterable[Dispatch]) -> dict[int, str]:
-    """Return a warning label, by Dispatch pk, for each document whose decision, incident or meeting was cancelled.
+    """Return a warning label, by Dispatch pk, for each document whose basis was cancelled or has changed.
 
-    Runs one query per document kind.
+    Such a basis is a decision, an incident or a meeting. Calls `PaperKind.marks` once per document kind.
     """
     listed = list(dispatches)
     marks = {

@@ -26,8 +26,8 @@ _PARTS = re.compile(r"([、,，;；\n])")
 class RowLocation:
     """The position of a row in the imported files.
 
-    `sheet` names the sheet, preceded by the file, only if there are several. In a transposed table, `number` counts
-    columns and `part` is the table's first row.
+    `sheet` names the sheet, preceded by the file, only if there are several. For an entry of a transposed list,
+    `number` counts columns and `part` is the list's first row.
     """
 
     sheet: str
@@ -66,7 +66,7 @@ class Record:
     merged   the headings whose cells are merged with the row above
     typed    heading → the original text, before a ditto mark (同上) or a dash was resolved
     faults   heading → why its cell cannot be read
-    given    the headings whose values do not come from the file; they never overwrite stored values
+    given    the headings filled from a value for all rows, or from a public CSV; they never overwrite stored values
     extent   the entry's cell range in the sheet: top, left, bottom, right
     unplaced file heading → content that is not mapped to any field yet
     corrected  heading → the file's text, where the clerk has replaced it

@@ -85,8 +85,8 @@ def keep(code: str, row: Any, *, actor: Actor, key: CaseKey | None = None) -> Ke
 def keep_encrypted(code: str, row: Any, pdf: bytes, *, key: CaseKey, purpose: str, actor: Actor) -> StoredFile | None:
     """Archive an already rendered `pdf` of the document `row`, encrypted with `key`, and return the stored file.
 
-    It is for a row that refers to the file itself (see `register_stored`). `str(row)` is stored unencrypted. `purpose`
-    decides who may download the file, and must have `decrypted_content` as its `opens`.
+    The caller keeps its own reference to the file, for example for `register_stored`. `str(row)` is stored unencrypted.
+    `purpose` decides who may download the file; a download is decrypted only if its `opens` is `decrypted_content`.
     """
     paper = KeptPaper(sheet=code, row=row.pk, title=str(row)[:_TITLE_LENGTH], key=key).save_as(actor, action=ACTION)
     return _store(paper, pdf, has_substitutes=False, sealed_for=purpose).file

@@ -27,8 +27,8 @@ def _drop_triggers(using: str, **kwargs: Any) -> None:
 def _protect_trail(using: str, **kwargs: Any) -> None:
     """Install the triggers that make the audit trail's tables append-only, after a migration.
 
-    If the chain is empty, the existing history rows become its first links. The primary keys of deleted rows are also
-    reserved.
+    If the chain is empty, the existing history rows become its first links. SQLite is also kept from reusing the
+    primary keys of deleted rows.
     """
     from nerima_core.history import chain, deleted_rows, triggers
     from nerima_core.history.links import Link

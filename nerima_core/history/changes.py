@@ -153,7 +153,7 @@ def _grouped(found: list[tuple[datetime, int, HistoryEntry]]) -> list[HistoryEnt
 
 
 def _without_bookkeeping_only(parts: list[HistoryEntry]) -> list[HistoryEntry]:
-    """Drop the entries that changed only bookkeeping fields, unless that would leave none."""
+    """Drop the entries that list no change and whose model has bookkeeping fields, unless that would leave none."""
     return [part for part in parts if part.changes or not part.after.instance_type.BOOKKEEPING] or parts
 
 

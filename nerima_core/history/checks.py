@@ -10,8 +10,9 @@ from nerima_core.history import keys
 
 @register(Tags.database)
 def check_keys(databases: Sequence[str] | None = None, **kwargs: Any) -> list[CheckMessage]:
-    """Return warnings if audit trail signatures or cases' encryption keys were made with keys that are not configured.
+    """Return warnings if some audit trail signatures or case keys were made with keys that are not configured.
 
-    They are never errors: `migrate` signs nothing, and a restore is rehearsed without the ward's keys.
+    There are none if the configured keys do not match the database at all. They are never errors: `migrate` signs
+    nothing, and a restore is rehearsed without the ward's keys.
     """
     return [Warning(line, id="history.W001") for line in keys.warnings()] if databases else []

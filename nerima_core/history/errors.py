@@ -20,7 +20,10 @@ class DomainError(Exception):
 
 
 class WriteWithoutActor(RuntimeError):
-    """Raised when a tracked row is written outside `save_as`. This is a programming error, never the user's."""
+    """Raised when a tracked row is written other than by `save_as` or `history.bulk`.
+
+    This is a programming error, never the user's.
+    """
 
 
 class TrailIsAppendOnly(RuntimeError):
@@ -43,7 +46,10 @@ class ReasonRequired(DomainError):
 
 
 class StaleEdit(DomainError):
-    """Raised when somebody else saved the row after the form was opened. `current` is the row as it is stored."""
+    """Raised when the row was saved elsewhere after the form was opened.
+
+    `current` is the row as it is stored, or a stand-in with its current `lock`.
+    """
 
     def __init__(self, current: object) -> None:
         self.current = current
@@ -53,9 +59,9 @@ class StaleEdit(DomainError):
 
 
 class StalePage(DomainError):
-    """Raised when an action is submitted from a page whose content has changed since it was opened.
+    """Raised when an action is submitted from a page whose content has changed, or whose token is not valid.
 
-    `changes` lists the differences (`history.changes.Change`), where they are known.
+    `changes` lists the differences, each with a label and its values before and after, where they are known.
     """
 
     words = "この画面を開いた後に、内容が変わりました。操作は未実行です。最新の内容を確認して、再度操作してください。"

@@ -53,9 +53,9 @@ def require_matching_keys() -> None:
 
 
 def require_history_key() -> None:
-    """Raise WrongKeys unless HISTORY_KEY matches the database.
+    """Raise WrongKeys unless HISTORY_KEY matches the database. A database without tables passes.
 
-    It is for code that signs without writing to the trail.
+    Writes to the audit trail are checked anyway; this is for code that signs something else, or that must fail early.
     """
     if _has_tables() and (problem := history_key_problem()):
         raise WrongKeys(problem)

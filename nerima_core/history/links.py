@@ -11,7 +11,7 @@ class Link(models.Model):
     """A signed link of the audit trail's hash chain: one for each history row, written just before the commit.
 
     `content` is the row's canonical form (`history.chain.content_of`) at that time. Adding, renaming or dropping fields
-    later does not change it.
+    later does not change it. An adoption (追認) of wrongly signed links is a link without a history row.
     """
 
     sequence = models.BigIntegerField("番号", primary_key=True)

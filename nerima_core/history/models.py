@@ -121,7 +121,7 @@ def trail(excluded_fields: Sequence[str] = ()) -> HistoricalRecords:
 
 
 class TrackedWrites(models.Model):
-    """Abstract model that allows writes only through `save_as`, and deletion only by a strike-out (取消し)."""
+    """Abstract model that is written only by `save_as` or `history.bulk`, and deleted only by a strike-out (取消し)."""
 
     # Fields that hold a list of codes: field → {code: what a reader of the trail shall see}.
     CODE_LISTS: ClassVar[Mapping[str, Mapping[str, str]]] = {}
@@ -159,11 +159,11 @@ class TrackedWrites(models.Model):
         super().clean_fields({*(exclude or ()), *at_hand})
 
     def save_as(self, actor: Actor, *, action: str, reason: str = "") -> Self:
-        """Save the row and its history row as `actor`, for `action` (a code of the permission table), and return the
-        row.
+        """Save the row and its history row as `actor`, for the registered action code `action`, and return the row.
 
         Raises ReasonRequired if the action requires a reason and none was given; after that or a database error,
-        neither row is saved. Within a request, an edit that changes nothing writes neither (`history.no_op_saves`).
+        neither row is saved. Within a request that changes nothing, a plain edit writes neither
+        (`history.no_op_saves`).
         """
         write = WriteContext(actor, action, actions.reason_or_label(action, reason))
         if no_op_saves.defer_if_unchanged(self, write):
@@ -197,8 +197,9 @@ class TrackedWrites(models.Model):
 
 
 class TrackedModel(TrackedWrites):
-    """Abstract base of audited models: each write goes through `save_as` and adds a history row in the same
-    transaction.
+    """Abstract base of audited models: each write adds a history row in the same transaction.
+
+    Rows are written by `save_as` or `history.bulk`.
     """
 
     TRAIL_PARTS: tuple[str, ...] = ()  # related names of the rows that an auditor sees as part of this row's history

@@ -25,7 +25,9 @@ class Sealable(models.Field):
         return name, f"django.db.models.{self.get_internal_type()}", args, kwargs
 
     def value_from_object(self, obj: models.Model) -> Any:
-        """Return the field's value, or a placeholder if the row is encrypted, so that exports never get the text."""
+        """Return the field's value, or a placeholder if the row is encrypted, so that serializers do not
+        get the text.
+        """
         return STAND_IN if isinstance(obj, SealableRow) and obj.sealed else super().value_from_object(obj)
 
 
@@ -78,11 +80,10 @@ class SealableRow(HoldsSealed, TrackedModel):
         return key
 
     def save_as(self, actor: Actor, *, action: str, reason: str = "") -> Self:
-        """Save the row with its history.
+        """Save the row with its history. If the row is encrypted, the audit trail gets a placeholder for the reason.
 
-        If the row is encrypted, the audit trail gets a placeholder instead of the reason.
-
-        The trail would store the reason unencrypted, so the row must keep it among its own texts.
+        The trail would store the reason unencrypted unless the row has a `text_key`. To keep the reason, the row must
+        have it among its own texts.
         """
         is_sealed = bool(reason.strip()) and self.sealing_key is not None
         return super().save_as(actor, action=action, reason=STAND_IN if is_sealed else reason)

@@ -39,7 +39,7 @@ def link_later(sender: Any, history_instance: Any, **kwargs: Any) -> None:
 def describe(history_instance: Any, write: WriteContext, row: Model | None = None) -> None:
     """Copy the write's actor, action and reason, and the request id, onto an unsaved history row.
 
-    A reason that the user entered is encrypted if `row` has a `text_key`.
+    A reason that the user entered is encrypted if `row` has a `text_key` that has not been erased.
     """
     actor = write.actor.acting_as(write.action)
     history_instance.action = write.action

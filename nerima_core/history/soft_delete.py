@@ -6,7 +6,7 @@ from nerima_core.history.models import TrackedQuerySet
 
 
 class SoftDeleteQuerySet(TrackedQuerySet):
-    """A QuerySet for the rows of a case that can be soft-deleted."""
+    """A QuerySet for rows that can be soft-deleted, such as a case's notes or a training course."""
 
     def standing(self) -> Self:
         """Exclude soft-deleted rows."""

@@ -72,9 +72,9 @@ def verify(
 ) -> Iterator[Fault]:
     """Verify the audit trail and the tracked tables, and yield each fault as it is found. Memory use stays flat.
 
-    `tell` is called with the number of links read so far. All reads see one snapshot, so write nothing until the
-    iterator is exhausted. With `go_on`, the links that `anchor` covers count as already verified and are skipped;
-    tables and triggers are still checked in full.
+    `tell` is called after each batch of links with the sequence number reached. All reads see one snapshot, so write
+    nothing until the iterator is exhausted. With `go_on`, the links that `anchor` covers count as already verified and
+    are skipped; tables and triggers are still checked in full.
     """
     with snapshot():
         yield from _triggers()

@@ -8,7 +8,7 @@ _filters: list[Callable[[str], bool]] = []
 def register(is_worth_mailing: Callable[[str], bool]) -> None:
     """Register a filter that takes a notice's URL and returns whether to mail the notice.
 
-    It is called before the mail is queued, and again before it is sent.
+    It is called before the notice is mailed, alone or in a digest. For a single mail it is also called before queuing.
     """
     _filters.append(is_worth_mailing)
 

@@ -26,7 +26,8 @@ class Mailable(str):
 def mailable(text: str, *, in_mail: str = "") -> Mailable:
     """Mark a notice's text as safe to mail, or give a safe wording for the mail in `in_mail`.
 
-    Safe means only fixed text, dates, numbers and the names from `HarmlessNames`.
+    Fixed text, dates, numbers, staff names and the names from `HarmlessNames` are safe. Free text that a user entered
+    is not.
     """
     marked = Mailable(text)
     marked.in_mail = in_mail or str(text)

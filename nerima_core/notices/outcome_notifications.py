@@ -68,7 +68,8 @@ def _has_happened(outcome: Outcome, row: TrackedModel) -> bool:
 def _joint_lead(subject: Subject, row: TrackedModel) -> tuple[Subject, TrackedModel] | None:
     """Return (Subject, row) for the related row named by `subject.lead`, if one notification can cover both rows.
 
-    That is so if the current HTTP request gave both the same status. Otherwise return None.
+    That is so if the current request or job also wrote the related row, with the status that `row` has. Otherwise
+    return None.
     """
     if not (subject.lead and (request := current_request_id()) and (lead := getattr(row, subject.lead[0]))):
         return None

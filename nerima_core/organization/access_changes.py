@@ -32,7 +32,10 @@ REORGANIZE, IMPORT = "reorganize", "import_register"
 
 
 class ApprovalRequired(DomainError):
-    """Raised when an administrator extends their own role on a page that cannot request another's approval."""
+    """Raised when an administrator grants or extends their own role without another's required approval.
+
+    The page that they used cannot request that approval.
+    """
 
     def __init__(self, others: Sequence[User]) -> None:
         names = "、".join(user.name for user in others[:3])

@@ -32,10 +32,10 @@ def organ_name(department: Department | None = None) -> str:
 
 @request_cached
 def signature(department: Department | None, day: date) -> str:
-    """Return the sender line of the department's organ (実施機関): its head's title and name on `day`, as
-    「札幌市長　○○ ○○」.
+    """Return the sender line of the department's organ (実施機関): its head's title and name on `day`.
 
-    None means the municipality's head. If no head is recorded, only the organ's title is returned. Takes one query.
+    An example is 「札幌市長　○○ ○○」. None means the municipality's head. If no head is recorded, only the organ's
+    title is returned.
     """
     ours = municipality.current()
     heads = OrganHead.objects.as_of(day)

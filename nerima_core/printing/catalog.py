@@ -39,11 +39,11 @@ class Sheet:
     - `queryset()` returns the printable rows, which are versions if the model has versions.
     - `values(row)` returns a row's texts as printed, and `label(row)` names the row in a list.
     - `context` turns values and a layout into the template context. It is pure and accepts incomplete values.
-    - `form_date(row)` is the date that selects the layout, or None if the row is not submitted yet.
+    - `form_date(row)` is the date that selects the layout. None, as for a row not submitted yet, means today.
     - `layout_code(row)` selects the layout if rows use different ones. Those codes begin with `family`.
     - `pictures(row)` returns the images in the row's HTML, by digest (`printing.fetcher`).
     - `complete(rows, today)` runs before `values` and loads what the rows print from other tables, as of their dates.
-    - `bound(row, today, allow_missing)` returns the PDF of a row made of several documents, such as a packet.
+    - `bound(row, today, allow_missing)` returns the row's PDF if the sheet builds that itself, as for a packet.
     - `issued` says from when a row keeps its wording despite later layout changes (`printing.issued_layouts`).
     - `standing(row, day)` returns the status mark on the PDF, such as "not in force" (`printing.status_mark`).
 
@@ -51,8 +51,8 @@ class Sheet:
 
     - `sample(layout)` returns the values for the preview.
     - `part_labels` gives the Japanese names of the wording's keys.
-    - `placeholders(layout)` returns the placeholders that any text may use, with their meanings. Without it, a text may
-      use those that the default layouts have in the same part.
+    - `placeholders(layout)` returns the placeholders that the texts may use, with their meanings. Without it, they are
+      taken from the default layouts and the sample.
     - `essentials` are the placeholders and phrases that the law requires, which an edit must not remove.
     - `part_fault(layout, path, text)` returns why a text's placeholders do not suit its part.
     - `part_text(path, text)` converts an entered text to its stored form.

@@ -52,7 +52,7 @@ def default_placeholders(code: str, path: Path | None = None) -> list[str]:
 
 
 def placeholder_names(layout: Layout) -> list[str]:
-    """Return the names of all placeholders that are available in a layout."""
+    """Return the placeholder names that the layout's sheet declares, or else those that its defaults use."""
     sheet = for_layout(layout["code"])
     return list(sheet.placeholders(layout)) if sheet.placeholders else default_placeholders(layout["code"])
 

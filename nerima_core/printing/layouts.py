@@ -119,9 +119,7 @@ def reword_layouts(
 
 
 def _seed_index(layout: SheetLayout, seeds: list[dict[str, Any]]) -> int | None:
-    """Return the index in `seeds`, the shipped default layouts, of the one in force on `layout`'s first
-    day, or None.
-    """
+    """Return the index in `seeds` of the latest default for `layout` that starts by its first day, or None."""
     begun = [
         (seed["valid_from"] or date.min, at)
         for at, seed in enumerate(seeds)

@@ -39,7 +39,7 @@ def letterhead(
 ) -> Letterhead:
     """Build a letterhead with the municipality's contact details and an empty postal address.
 
-    `to_name` includes the honorific. `issuer` is `organization.municipality.signature(department, day)`.
+    `to_name` includes the honorific. `issuer` is the sender line, as from `organization.municipality.signature`.
     """
     return Letterhead(
         number=number,

@@ -16,7 +16,7 @@ _ISSUED: dict[str, Issued] = {}
 def register_issued_pdf_source(code: str, issued: Issued) -> None:
     """Register a callback that supplies the stored PDF of a sheet's issued rows (`files.issued_pdfs`).
 
-    It is called before each row of the sheet is rendered.
+    `print_rows` calls it for each row of the sheet, and renders the row only if it returns None.
     """
     _ISSUED[code] = issued
 
@@ -25,7 +25,8 @@ def print_rows(sheet: sheets.Sheet, rows: Iterable[Any], *, today: date, allow_m
     """Return one PDF of `rows`, each starting on a new page in the layout for its own date (`today` for a draft).
 
     If the sheet stores its PDFs, an issued row gives the stored one, or raises a DomainError that says why it cannot.
-    The PDF's title is the sheet's, plus the row's label if there is only one row.
+    The PDF's title is the sheet's, plus the row's label if there is only one row. A single PDF that is stored or comes
+    from `sheet.bound` keeps its own title.
 
     Raises MissingGlyphs if the fonts lack a character, unless `allow_missing` lets it print as 〓. Raises NoLayout if
     no layout is in force on a form's date.

@@ -9,7 +9,8 @@ from nerima_core.history.versions import VersionModel
 def mark(version: VersionModel, day: date, state: str) -> str:
     """Return the "not in force" mark for a version's printed sheet, or "" if the version is in force on `day`.
 
-    `state` is the reason shown for a version that has no period in force at all.
+    `state` is the reason shown for a version that has no period in force at all. If the version was cancelled
+    (取りやめ), the cancellation's label is shown instead.
     """
     if call_off := version.call_off:
         state = call_off.label

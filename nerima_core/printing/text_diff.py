@@ -317,7 +317,10 @@ def _bridged(pieces: Sequence[Run]) -> list[Run]:
 
 
 def _trimmed(pieces: Sequence[Run]) -> list[Run]:
-    """Unmark punctuation and spaces at the edges of each change, unless the change consists of nothing else."""
+    """Unmark punctuation and spaces at the edges of each change, unless the change consists of nothing else.
+
+    Then extend the marks to matching brackets, and to the full stop of a sentence that is entirely new.
+    """
     trimmed: list[Run] = []
     for run in pieces:
         body = run.text.strip("、。，．・： \t\n　｜")

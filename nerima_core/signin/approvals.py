@@ -15,7 +15,8 @@ from nerima_core.signin.services import remove_factors
 def approve_access_change(change: AccessChange, *, actor: User) -> AccessChange:
     """Approve and apply an access change that another administrator requested (権限の変更の承認).
 
-    Raises NotPermitted, DomainError, ValidationError.
+    Password requests made as a batch are decided together, and one whose user has already signed in is rejected. Raises
+    NotPermitted, DomainError, ValidationError.
     """
     change = lock_and_authorize(change, actor, "approve_access_change")
     if change.actor == actor:
@@ -38,7 +39,7 @@ def approve_access_change(change: AccessChange, *, actor: User) -> AccessChange:
 def reject_access_change(change: AccessChange, *, actor: User) -> AccessChange:
     """Reject a requested access change (権限の変更の却下). The requester can also use this to withdraw it.
 
-    Raises NotPermitted.
+    Password requests made as a batch are rejected together. Raises NotPermitted.
     """
     change = lock_and_authorize(change, actor, "reject_access_change")
     if change.batch:

@@ -28,7 +28,7 @@ class PageMixin:
 
     @cached_property
     def today(self) -> date:
-        """Today's local date, fixed for the whole request."""
+        """Today's local date, read once per view instance."""
         return timezone.localdate()
 
     @property

@@ -59,7 +59,7 @@ class ChipFilter(Filter):
 
 
 class ParameterFilter(Filter):
-    """A list filter without a control of its own, which keeps an earlier release's URL parameter working.
+    """A list filter without a control of its own, set by a URL parameter, such as one from an earlier release.
 
     It is shown, as a small label (chip), only while it is active.
     """
@@ -80,7 +80,7 @@ class YearParameter(ParameterFilter):
     label: str = "年度"
 
     def clean(self, text: str, view: Any) -> str | None:
-        """Return `text` if it is a four-digit year no earlier than the first supported Japanese era, else None."""
+        """Return `text` if it is a four-digit year from 1873 (`FIRST_DAY`) to 9998, else None."""
         return text if re.fullmatch("[0-9]{4}", text) and FIRST_DAY.year <= int(text) < MAXYEAR else None
 
     def apply(self, rows: Any, value: Any) -> Any:

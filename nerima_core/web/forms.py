@@ -59,7 +59,7 @@ class StepForm(ProjectForm):
 
 
 class MoveDueForm(StepForm):
-    """A form for a new reply deadline (回答期限) and its reason. It is also used to reopen a closed inquiry."""
+    """A form for a new deadline (回答期限) and its reason. It is also used to reopen a closed inquiry or survey."""
 
     due_on = date_field("新しい回答期限")
     reason = textarea_field("理由")

@@ -94,7 +94,7 @@ class Block:
     shared      the other sheets that its answer also fills, unless `is_alone` is set
     origins     by field name, where the value was taken from
     is_shut     no answer has made the question necessary yet
-    is_routine  its collapsed fields are filled in automatically, and stay collapsed
+    is_routine  its collapsed fields are filled in automatically, and stay collapsed unless one has an error
     aid         a template to show below it
     """
 

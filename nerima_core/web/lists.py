@@ -52,8 +52,8 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
     has_as_of    whether the page prompts for an as-of date (基準日), which is then `self.day`
     only         the fields that the page reads, for models with wide rows
     exportable   whether the list can be exported and its columns chosen
-    clearable    whether the page has a "clear all filters" link (条件をすべて解除)
-    counts       the number of rows for each chip, by filter name and value; set while paginating
+    clearable    whether active `filters` show a "clear all" link (条件をすべて解除); column conditions always do
+    counts       the number of rows for each chip, by filter name and value; a subclass sets it
     create       the URL name and the label of the button that adds a row
     start        like `create`, but only for the empty list's hint, where the template renders its own button
     """
@@ -344,7 +344,7 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         return self.title
 
     def export(self, rows: Any) -> HttpResponse:
-        """Return the response that exports all the rows, in the columns that the page shows."""
+        """Return the response that exports all the rows, by default in the columns that the page shows."""
         rows = self.with_details(rows)
         each = rows.iterator(_EXPORT_CHUNK) if isinstance(rows, QuerySet) else rows
         columns = [column.for_export() for column in self.query.with_cells()]
@@ -352,7 +352,7 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         return list_exports.export_response(self.request, replace(export, conditions=self.get_conditions), rows)
 
     def get_conditions(self) -> list[tuple[str, str]]:
-        """Return the (label, text) lines in which an export records the list's name, date and active filters."""
+        """Return the (label, text) lines in which an export records the list's caption, date and active filters."""
         chosen = [
             *(f"{box['label']}：{words}" for box in self.get_selects() for _, words, is_on in box["options"] if is_on),
             *(chip["label"] for chip in self.get_chips() if chip["pressed"]),

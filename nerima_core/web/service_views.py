@@ -75,7 +75,7 @@ class ServiceStep(PageMixin):
     def get_own_versions(self) -> dict[str, str]:
         """Return the current values of the page's own optimistic locking fields, by name.
 
-        The service checks these too.
+        `check_version` compares them with the submitted ones.
         """
         return {}
 
@@ -133,7 +133,10 @@ class ServiceStep(PageMixin):
         return self.object
 
     def finish(self, result: Any) -> Any:
-        """Queue the success message, and return the redirect target from `get_next_url`."""
+        """Queue the success message, if any, and return the redirect target from `get_next_url`.
+
+        If the request's saves changed nothing, the message says so instead.
+        """
         if message := self.get_success_message(result):
             messages.success(self.request, "変更はありません。" if unchanged_rows() else message)
         return self.get_next_url(result)
@@ -384,7 +387,7 @@ class FormStep(ServiceStep, FormMixin):
 class ServiceFormView(FormStep, ServiceView, generic.FormView):
     """A form page that calls one service.
 
-    It responds 200 to a GET, 422 with the input on errors, 409 if the page was stale, and 303 on success.
+    It responds 200 to a GET, 422 with the input on errors, 409 if the page was stale, and redirects on success.
     """
 
     http_method_names = ["get", "head", "post"]

@@ -18,7 +18,7 @@ def sheet_html(code: str, row: Any) -> SafeString:
 
 
 def sheet_pdf(request: HttpRequest, code: str, row: Any, name: str, *, back: str = "") -> HttpResponse:
-    """Return the row's sheet as the download `name`.pdf.
+    """Return the row's sheet as a PDF named `name`.pdf, to be shown in the browser.
 
     If the fonts lack some characters, a confirmation page comes first, which links to `back`.
     """

@@ -37,7 +37,7 @@ class Button:
 class PendingEvent:
     """Something that a case awaits from outside, such as the requester's visit.
 
-    The step's button names the expected event (請求者が来庁した), and opens its form.
+    The step's button, if any, usually names the expected event (請求者が来庁した) and opens its form.
 
     heading  says what is awaited: 請求者の来庁を待っています
     until    the deadline or review date, after which the app's task source makes it a task

@@ -37,7 +37,10 @@ class Sample:
 
 
 def sample(ward: BenchWard, rows: int, *, of_run: int) -> Sample:
-    """Time the pages and the move to PostgreSQL on the current database, which has `rows` rows per register."""
+    """Time some pages and an import of minutes on the current database, which has `rows` rows per register.
+
+    On SQLite it also measures the move to PostgreSQL, unless the run's full size `of_run` is too large.
+    """
     office, rounds = Visitor(ward.office), min(ROUNDS, ward.most_rounds)
     pages = {"情報の流れ": "flow_map", "はじめの画面（情報公開課）": "home", "期限の暦": "due_calendar"}
     times = {name: _warm(partial(office.get, reverse(page)), rounds) for name, page in pages.items()}

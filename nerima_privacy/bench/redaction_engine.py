@@ -88,7 +88,7 @@ def read(scan: Path) -> None:
 
 
 def bare_ocr(*pictures: Path) -> None:
-    """Run RapidOCR directly on the images as a baseline, detecting lines at the same scale as the application."""
+    """Run RapidOCR directly on the images as a baseline, detecting lines at about the application's scale."""
     from nerima_core.files.redaction_engine import ocr
 
     engine = ocr.engine()

@@ -34,7 +34,8 @@ ROUNDS, TO_ADMIN, MOST = 15, 3.0, 32
 def board_lines(ward: BenchWard, row_count: int) -> Iterator[Line]:
     """Yield benchmark lines for the safeguards board's time and query count.
 
-    Must run last, because it adds departments. A run with under 500 rows uses fewer people.
+    Must run after the other pages are measured, because it adds departments. A run with under 500 rows uses fewer
+    people.
     """
     today, rounds = timezone.localdate(), min(ROUNDS, ward.most_rounds)
     plan, persons = _plan(), min(PERSONS, row_count * A_ROW)

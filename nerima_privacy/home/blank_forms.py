@@ -18,7 +18,7 @@ RECORDS = {kind.sheet_code: kind for kind in KINDS.values()}
 def print_blank_form(request: HttpRequest, code: str) -> HttpResponse:
     """Return the PDF of a blank record form, with room to write by hand.
 
-    The form lists the Act's legal grounds, as a new draft does.
+    A form for an out-of-purpose use or a provision lists the Act's legal grounds, as a new draft does.
     """
     if code not in RECORDS:
         raise Http404

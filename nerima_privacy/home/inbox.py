@@ -23,7 +23,7 @@ LEAST_READ = 10  # tasks read per source, so that a long source hides no other
 class Inbox(NamedTuple):
     """A user's task list on the home page.
 
-    `own` has the user's own tasks. `awaited` has the tasks that others must do and that are not late yet.
+    `own` has the user's own tasks. `awaited` has the tasks whose next step is somebody else's.
     """
 
     own: RowGroup

@@ -22,10 +22,10 @@ logger = logging.getLogger("home.layout_words")
 
 
 def update_layouts_for_ward(sender: Any, rows: list[Ward], **kwargs: Any) -> None:
-    """Reword the print layouts to match the municipality's saved details. Receives `rows_written`.
+    """Reword the print layouts' unedited texts to match the municipality's saved details.
 
-    On the day of the initial setup the existing layouts are corrected. On later days new versions are started, so that
-    earlier documents print as they did.
+    Receives `rows_written`. On the day that the details were first saved, the existing layouts are corrected. On later
+    days new versions are started, so that earlier documents print as they did.
     """
     today, trail = timezone.localdate(), list(Ward.history.order_by("history_id"))
     is_set_up = timezone.localdate(trail[0].history_date) < today

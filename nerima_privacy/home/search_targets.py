@@ -117,7 +117,7 @@ def _pages() -> Iterator[Destination]:
 def _actions() -> Iterator[Destination]:
     """Yield search targets for the routes outside the menu that belong to a list page or appear in the manual.
 
-    A route that needs URL arguments links to the list page where its row is chosen.
+    A route that needs URL arguments links to the list page where its row is chosen, and is left out if it has none.
     """
     described = {"manual", *(page for task in manual.tasks().values() for page in task.pages)}
     routes = get_resolver().reverse_dict

@@ -9,9 +9,10 @@ _COUNT = re.compile(r"(?:延べ)?([0-9]+|[0-9]{1,3}(?:,[0-9]{3})+)(?:\.0+)?(?:�
 
 
 def parse_count(text: str) -> int | None:
-    """Parse a count such as 「１，２３４件」 into 1234. Return None for empty text and for "unknown" (不明).
+    """Parse a count such as 「１，２３４件」 into 1234.
 
-    Raises ValueError with a Japanese message.
+    Return None for empty text and for words that mean it is not known, such as 不明. Raises ValueError with a Japanese
+    message.
     """
     folded = counts.folded(text)
     if not folded or folded in counts.UNKNOWN:

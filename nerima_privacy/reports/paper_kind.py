@@ -61,9 +61,10 @@ class AnnualReports(PaperKind):
         return sheet_use(layouts[sheets.CODE], fiscal_year.last_day(row.fiscal_year), read_values)
 
     def facts(self, row: AnnualReport) -> list[Fact]:
-        """Return the report's current contents as facts, one for each place in the report.
+        """Return the report's contents as facts, one for each place in the report.
 
-        They serve only to show what has changed. The page itself is always rendered from the current registers.
+        They serve only to show what has changed. Until the report is issued, its page is rendered from the current
+        registers.
         """
         return [Fact(place, place, words) for place, words in places(sheets.values(row))]
 

@@ -62,7 +62,11 @@ class Preparation:
         return self.is_over and self.has_layout and not awaits_table(self.facts)
 
     def steps(self) -> list[Step]:
-        """Return the steps to issuing the annual report. For an issued report, return only the required steps."""
+        """Return the steps to issuing the annual report.
+
+        An issued report gets only the steps for the year's totals, the table of incidents (if that feature is on) and
+        the issue.
+        """
         table = [self._table()] if features.is_on("incidents") else []
         if self.report.issued_on:
             note = f"{format_date(self.report.issued_on)}に発行。その後の変更は正誤に表示します。"

@@ -93,7 +93,10 @@ class Assessments(TaskSource):
         return replace(task, detail="　".join(filter(None, words)))
 
     def _waiting(self, row: Standing, step: Step, task: Task) -> tuple[str, bool]:
-        """Return a note on who must take the step, and whether the user is only waiting for somebody else."""
+        """Return a note on who takes the step or what it awaits, and whether the user is only waiting.
+
+        The note is "" if the step is the user's own.
+        """
         if step.button is None:
             return step.note.removesuffix(row.points[0].warning), True
         sharing = {share.department_id for share in row.work.shares}  # type: ignore[attr-defined]

@@ -158,7 +158,8 @@ class ReferralQuerySet(SoftDeleteQuerySet):
 class ComplaintReferral(DepartmentScoped, HoldsSealed, TrackedModel, HasPage):
     """The referral of a complaint to a department (苦情の照会), with the department's answer.
 
-    It is all that the department sees of the complaint, and it never names the complainant.
+    The department cannot open the complaint itself. The referral's text is checked for the complainant's name, address
+    and phone number when it is sent.
     """
 
     STATUS_PATH = "complaint__status"

@@ -43,9 +43,9 @@ def _erase(pk: int, on: date, actor: Actor) -> int:
 
 
 def _check_extension(instance: DisposalItem, **kwargs: Any) -> None:
-    """Raise ValidationError if the reason for extending a complaint's retention identifies the complainant.
+    """Raise ValidationError if the reason for extending a complaint's retention has the complainant's details.
 
-    That reason is stored unencrypted and permanently.
+    These are the name, address and phone number. That reason is stored unencrypted and permanently.
     """
     if instance.kind == CODE and instance.status == ItemStatus.EXTENDED:
         for row in Complaint.objects.exclude(status=ComplaintStatus.ERASED).filter(pk=instance.document):

@@ -1,4 +1,4 @@
-"""Services that write complaints. No free text reaches the audit trail unencrypted, not even a reason."""
+"""Services that write complaints. A complaint's free texts, even reasons, reach the audit trail only encrypted."""
 
 from collections.abc import Mapping
 from datetime import date
@@ -245,7 +245,8 @@ def _locked_referral(referral: ComplaintReferral, actor: Actor, action: str) -> 
 def report_complaint_incident(complaint: Complaint, *, on: date, actor: Actor, **report: Any) -> Incident:
     """Report a new incident (事故) from the complaint and link the two.
 
-    An incident's texts are not encrypted, so a text that identifies the complainant raises ValidationError.
+    An incident's texts are not encrypted, so a text with the complainant's name, address or phone number raises
+    ValidationError.
     """
     row = lock_and_authorize(complaint, actor, "report_complaint_incident", ["key"])
     if row.active_incident:

@@ -296,7 +296,7 @@ def _texts_of(referral: ComplaintReferral) -> dict[str, str]:
 @require_GET
 @confidential
 def view_complaintreferral(request: SignedInRequest, pk: int) -> HttpResponse:
-    """Show a referral's page, which is all that a department sees of a complaint."""
+    """Show a referral's page. The department reads it instead of the complaint, which it may not open."""
     row = rules.find(_REFERRALS, request.user, "view_complaintreferral", pk=pk)
     actions = [] if row.is_removed else ["answer_complaint_referral", "cancel_complaint_referral"]
     context = {"referral": row, "may": rules.allowed(request.user, actions, row), **_texts_of(row)}

@@ -140,7 +140,8 @@ class YearsToClose(TaskSource):
 class YearsToStart(TaskSource):
     """The to-do item to start this fiscal year's safeguards plan, if last year's plan tracked any duty.
 
-    Its row is last year's plan. No section has any duty in the new year until the office starts it.
+    Its row is last year's plan. Until the office starts the new plan, duties such as this year's log reviews are on no
+    section's to-do list.
     """
 
     code = "safeguards_to_start"

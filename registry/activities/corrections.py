@@ -82,8 +82,8 @@ class Activities(CustomFieldRegister):
     def adapt(self, taken: dict[str, Any], before: Any, version: Any, new: Content) -> dict[str, Any]:
         """Return the values (`taken`) that an activity's later `version` inherits from a change dated before it.
 
-        The responsible person's job title (責任者) is adjusted. If the version began with a reorganization, the title
-        becomes the successor department's. If it began with a transfer (移管), the version keeps its own.
+        The responsible person's job title (責任者) is adjusted. If the version began with a reorganization, the former
+        department head's title becomes the successor's. If it began with a transfer (移管), the version keeps its own.
         """
         if not version.moved:
             return taken

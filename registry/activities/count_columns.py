@@ -25,7 +25,10 @@ def register_count(label: str, rows: links.Rows, permission: str) -> None:
 
 
 def count_columns(user: User, day: date) -> list[Column]:
-    """Return on-request columns that count each activity's related rows in force on `day` that the user may see."""
+    """Return on-request columns that count each activity's related rows as of `day`.
+
+    The columns added with `register_count` need their permission, and count only the rows that the user may see.
+    """
 
     def count(rows: links.Rows, path: str, permission: str = "") -> Any:
         found = rows(day).filter(**{path: OuterRef("activity")})

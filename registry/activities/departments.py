@@ -33,8 +33,9 @@ def outlasts_department(activity: int, since: date) -> bool:
 def realign(activity: int, since: date, write: WriteContext, heir: Department | None = None) -> None:
     """Split the activity's versions at each transfer or end of their department on `since` or later.
 
-    Each later part goes to the new department. If a department was split, that is `heir`, or the successor whose work
-    `heir` later took over. A version is not split at its department's end if no successor is known.
+    Each later part goes to the new department. If a department was split and `heir` is given, that is `heir`, or the
+    successor whose work `heir` later took over. A version is not split at its department's end if no successor is
+    known.
     """
     transfers = list(ActivityTransfer.objects.standing().filter(activity=activity, on__gte=since))
     for first in list(current_and_future_versions(activity, since)):

@@ -34,9 +34,10 @@ def _fits(number: str, number_format: str) -> bool:
 
 
 def next_number(department: Department) -> str:
-    """Suggest a free activity number: the one after the department's highest, else after the municipality's.
+    """Suggest an activity number: the first free one after the department's highest, else the municipality's.
 
-    Return "" if it would not fit the format, or if the municipality has registered activities but numbers none of them.
+    If the format has several groups of digits, a department without numbers starts a new first group. Return "" if the
+    number would not fit the format, or if the municipality has registered activities but numbers none of them.
     """
     taken = {str(number) for number in Activity.objects.exclude(number=None).values_list("number", flat=True)}
     number_format = municipality.last_read().number_format

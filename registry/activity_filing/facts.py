@@ -61,7 +61,7 @@ def answers_of(version: Version, names: Sequence[str]) -> dict[str, Any]:
 
 
 def is_same(one: object, other: object) -> bool:
-    """Return whether two form values are equal, ignoring the order of lists and differences in whitespace.
+    """Return whether two form values are equal, ignoring the order of lists and the kind or amount of whitespace.
 
     Browsers change the kind of line break.
     """

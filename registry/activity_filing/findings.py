@@ -38,7 +38,7 @@ def findings_of(parts: Sequence[Version], comments: Sequence[PlacedComment]) -> 
 
 
 def _one_sided_fixes(activity: Version, file: Version, comments: Sequence[PlacedComment]) -> Iterator[Finding]:
-    """Yield a warning for each field that was fixed on the file after a review comment, but not on its activity."""
+    """Yield a warning for each commented field that was fixed on the file while its activity still has the old text."""
     asked = questions_of(file)
     for placed in comments:
         if placed.tab != tab_of(file) or not placed.is_mended or placed.field not in asked:

@@ -184,7 +184,10 @@ def _block(form: forms.BaseForm, version: Version, question: Question, in_rows: 
 
 
 def narrow(form: ProjectModelForm, blocks: Sequence[Block], *kept: str) -> None:
-    """Remove the form's fields that are in neither `blocks` nor `kept`, so that their stored values stay unchanged."""
+    """Remove the form's fields that are in neither `blocks` nor `kept`, so that their stored values stay unchanged.
+
+    If the instance `has_other_number`, its number field is disabled instead of removed.
+    """
     names = {*kept, *(field.name for one in blocks for field in one.all_fields)}
     if getattr(form.instance, "has_other_number", False) and "number_as_printed" not in names:
         names.add("number_as_printed")  # the model's ValidationError names this field

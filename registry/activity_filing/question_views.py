@@ -74,7 +74,7 @@ class QuestionsView(ServiceFormView):
 
 
 class PageView(QuestionsView):
-    """Base view for a page with all questions of a sheet. An activity's page has a second form for its file."""
+    """Base view for a page with all questions of a sheet. An activity's page may have a second form for its file."""
 
     template_name = "file_register/interview_page.html"
     groups: list[Group[Question]]
@@ -166,9 +166,9 @@ class PageView(QuestionsView):
     def following_url(self, version: Version) -> str:
         """Remember the input that could not be saved, and return the URL to go to after saving the page of questions.
 
-        That is the home page after "save and pause" (保存して中断). Otherwise it is this page again if answers are
-        missing (a personal information file may lack some that its activity does not supply), then the questions of the
-        activity's next file, then the confirmation page.
+        That is the home page after "save and pause" (保存して中断). Otherwise it is the version's own questions if
+        answers are missing (a personal information file may lack some that its activity does not supply), then the
+        questions of another of the activity's files that needs answers, then the confirmation page.
         """
         unread = {field.html_name: field.data for field in self.unread}
         if unread or self.restored:

@@ -225,7 +225,7 @@ def _carry_over(
 def _change(
     version: Version, values: Facts, reason: str, lead: ActivityVersion | None, actor: Actor, day: date | None
 ) -> Version:
-    """Save `values` to the version and return it. For a registered version, first create the draft of a change."""
+    """Save `values` to a draft and return the draft. For a registered version, first create the draft of a change."""
     if version.status == FilingStatus.REGISTERED and isinstance(version, ActivityVersion):
         version = activities.revise_activity(version, reason=reason, actor=actor, starts_on=day)
     elif version.status == FilingStatus.REGISTERED and isinstance(version, PersonalFileVersion):

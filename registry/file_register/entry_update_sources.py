@@ -30,8 +30,8 @@ from registry.filing.states import FilingStatus
 class FileSource(CopiedFactSource):
     """Base class for finding and updating outdated text, such as a section's name, in personal information files.
 
-    An update gives the file a new version that is not counted as a change (変更), and amends (修正) its published
-    entry.
+    An update is not counted as a change (変更). It also amends (修正) the file's published entry, unless that entry was
+    already outdated in other ways or the file may not be published.
     """
 
     register = FILES

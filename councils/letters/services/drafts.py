@@ -138,7 +138,8 @@ def confirm_opinion(
 ) -> CouncilLetter:
     """Record that the chair has confirmed the current text of the opinion (答申書).
 
-    `reason` is required if the text names a member. Raises DomainError, FactsChanged, ValidationError.
+    `reason` is required if the text contains a member's name or another likely name. Raises DomainError, FactsChanged,
+    ValidationError.
     """
     letter = lock_and_authorize(letter, actor, "confirm_opinion")
     if not letter.is_opinion:

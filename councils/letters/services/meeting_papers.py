@@ -17,7 +17,7 @@ def letter_papers(item: AgendaItem) -> QuerySet[MeetingPaper]:
 
 
 def sync_letter_paper(item: AgendaItem, *, actor: Actor) -> None:
-    """Make the agenda item's meeting papers contain only the consultation letter (諮問書) now in force, if any.
+    """Replace any consultation letter (諮問書) among the agenda item's meeting papers with the one in force, if any.
 
     Other papers are untouched. A correction inherits the paper number (資料番号) of the letter that it replaces. Does
     nothing if the meeting is over.

@@ -14,7 +14,7 @@ from nerima_core.printing.responses import pdf_response
 def excerpt_pdf(request: HttpRequest, code: str, meeting: Meeting, values: Mapping[str, Any]) -> HttpResponse:
     """Return a PDF response with a meeting's sheet rendered from `values`, for a reader who may see only part.
 
-    The stored PDF cannot be used, because it includes the hidden items.
+    The sheet's ordinary PDF cannot be used, because it includes the hidden items.
     """
     sheet = sheets.get(code)
     today = timezone.localdate()

@@ -107,7 +107,7 @@ class SpeakerFieldsForm(ProjectForm):
 
 
 class WardSpeakersForm(SpeakerFieldsForm):
-    """A form for the officials who attend a council meeting (区側の出席者), and who presents each agenda item.
+    """A form for the officials who attend a council meeting (区側の出席者), and who explains each agenda item.
 
     It is used during or after the meeting.
     """
@@ -152,5 +152,5 @@ class WardSpeakersForm(SpeakerFieldsForm):
         self.cleaned_data["titles"] = "、".join([*kept, *added])
 
     def arguments(self) -> dict[str, Any]:
-        """Return the attending officials' job titles and the agenda items' presenters, for `name_ward_speakers`."""
+        """Return the attending officials' job titles and the changed explainers (説明者), for `name_ward_speakers`."""
         return {"titles": self.titles, "explainers": self.explainers}

@@ -190,7 +190,7 @@ class MinutesEditorForm(SpeakerFieldsForm):
         return UtteranceRow(number, row, fields, options, any(title in self.absent for title in titles_in(row.speaker)))
 
     def clean_observers(self) -> str:
-        """Append the counter for people (名) to a newly entered number of observers, as the closing form does."""
+        """Append the counter for people (名) to a newly entered number of observers, as in the generated header."""
         typed: str = self.cleaned_data["observers"]
         return f"{int(typed)}名" if typed.isdecimal() and typed != self.minutes.observers else typed
 

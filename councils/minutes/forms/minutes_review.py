@@ -31,7 +31,8 @@ class ReviewForm(ProjectForm):
     value that differs from `plan` counts as a correction; an omitted field changes nothing.
 
     `then` identifies the button: "accept:KEY" or "ROLE:KEY" answers one of the import's questions and identical ones,
-    "line:N" and "edit:N" go to a line, and an empty value runs the import.
+    "line:N" and "edit:N" go to a line, "undo" and "reset" take answers back, and an empty value runs the import if the
+    form changes nothing.
     """
 
     add_members = forms.BooleanField(label="名簿にない委員を名簿に追加する", required=False)

@@ -60,7 +60,10 @@ class Marker(NamedTuple):
 
 
 def marker_of(line: str) -> Marker | None:
-    """Return the list number at the start of the line, or None if it has none."""
+    """Return the list number at the start of the line, or None if it has none.
+
+    Roman numerals and kana do not count.
+    """
     marker = _MARKER.match(line)
     if marker is None or (number := re.search(r"\d+", fold(marker[0]))) is None:
         return None
@@ -79,7 +82,7 @@ def has_item_label(line: str) -> bool:
 
 
 def is_heading_of_item(line: str) -> bool:
-    """Return whether the line is phrased like the title of an agenda item. Bullet points do not count."""
+    """Return whether the line is phrased like an agenda item's title. Lines starting with ・ or ※ do not count."""
     if len(line) > 400 or is_prose(line) or line.startswith(("・", "※")):
         return False
     return has_item_label(line) or bool(_ABOUT.search(read_item(0, without_marker(line)).title))
@@ -150,8 +153,9 @@ def fits_list(line: str, last: str, *, is_next_heading: bool) -> bool:
 def item_named(line: str, items: list[ParsedAgendaItem], *, exactly: bool = False) -> ParsedAgendaItem | None:
     """Return the agenda item that the line refers to, or None.
 
-    The line must repeat the item's title. If it has the item's number, the title may be omitted or, unless `exactly` is
-    set, shortened or merely similar.
+    The line must repeat the item's title. If it has the item's consultation number (諮問番号) or list number, the title
+    may be shortened, merely similar or, after a label such as 議題1, omitted. With `exactly`, only the whole title or a
+    consultation number without a title matches.
     """
     if not items or len(line) > 400 or is_prose(line):
         return None

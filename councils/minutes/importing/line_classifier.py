@@ -87,8 +87,8 @@ def _value_under(heading: Heading) -> str:
 def _first_meeting(lines: list[MinutesLine], doubts: list[ImportIssue]) -> list[MinutesLine]:
     """Return the lines of the first meeting, and add an issue if the file contains a second meeting.
 
-    A second date heading (日時) starts another meeting if a title precedes it or attendees (出席者) follow. Later lines
-    whose role the user chose are kept too.
+    A later date heading (日時) starts another meeting if a title comes just before it, or a second attendee list
+    (出席者) soon after it. Later lines whose role the user chose are kept too.
     """
     headings = [None if line.is_chosen else heading_of(line.text) for line in lines]
     roles = [heading.role if heading else None for heading in headings]
@@ -170,7 +170,10 @@ def _joined(lines: list[MinutesLine]) -> str:
 def _without_page_marks(
     lines: list[MinutesLine], everything: list[MinutesLine], doubts: list[ImportIssue]
 ) -> list[MinutesLine]:
-    """Return the lines without page numbers, repeats of the title, and running headers or footers."""
+    """Return the lines without page numbers, repeats of the title, and running headers or footers.
+
+    A line whose role the user chose is always kept.
+    """
     title = _joined([line for line in everything if line.role == LineRole.TITLE])
     folded, session = fold(title), title_of(title).session
     short = {at: line.text for at, line in enumerate(lines) if len(line.text) < 80 and not is_prose(line.text)}

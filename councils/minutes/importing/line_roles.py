@@ -7,7 +7,7 @@ from django.db import models
 
 
 class LineRole(models.TextChoices):
-    """The role of a line in imported minutes (行の扱い), which alone decides where its text is stored."""
+    """The role of a line in imported minutes (行の扱い): what its text is imported as, if anything."""
 
     TITLE = "title", "標題"
     DATE = "date", "日時"

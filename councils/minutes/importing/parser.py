@@ -88,9 +88,9 @@ def read_minutes(source: MinutesSource, answers: Answers | None = None) -> Minut
 
 
 def _check(line: MinutesLine, doubts: list[ImportIssue], *, is_corrected: bool) -> None:
-    """Normalize a line that will be imported, and add a question to `doubts` if its text looks implausible.
+    """Add a question to `doubts` if a line to be imported looks implausible and the user has not corrected it.
 
-    Speech keeps its footnote marks.
+    Also remove footnote marks from a title, date, place or attendee line. Other lines, such as speech, keep theirs.
     """
     kind = ValueKind.ITEMS if line.role in (*PEOPLE, LineRole.TITLE, LineRole.DATE, LineRole.PLACE) else ValueKind.TEXT
     if kind is ValueKind.ITEMS and (usual := normalised(line.value, kind)) != line.value:

@@ -52,10 +52,10 @@ class Plan:
     present, absent  (name as printed, its appointment in the roster or None) for each member
     proposals        by consultation number (諮問番号): the existing proposal that the item is about
     papers           by paper number (資料番号): that proposal's paper
-    refusals         the errors found without a trial import; `services.importing.refusals_of` finds them all
+    refusals         the errors found without a trial import; `services.importing.refusals_of` may find more
     matched          the issues raised while matching the file with existing data
 
-    Nothing is matched until the date and the body are known.
+    The council body is matched first. Nothing else is matched until it and the date are known.
     """
 
     text: MinutesText

@@ -34,7 +34,10 @@ class ReviewLine:
 
     @property
     def stored(self) -> str:
-        """What is imported from the line, or "" if that is the whole line or nothing."""
+        """A note on how the line is imported: its speakers, its agenda item, or its text after clean-up.
+
+        It is "" if there is nothing to add to the line as shown.
+        """
         line = self.line
         return line.stored or (line.value if line.value != line.text and self.fate != "out" else "")
 

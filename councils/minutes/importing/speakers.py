@@ -44,7 +44,8 @@ _NO_LABEL = re.compile(
 class Turn(NamedTuple):
     """A line that may start an utterance, split into its speaker label and text.
 
-    `standing` classifies the label: "known", "official" (a job title that the file does not list) or "other".
+    `standing` classifies the label: "known", "official" (it looks like an official or a member, but is not recognized
+    as a listed one) or "other".
     """
 
     label: str

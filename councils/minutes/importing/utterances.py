@@ -54,8 +54,8 @@ def read_utterances(
 def _ends_item(line: MinutesLine, said: list[ParsedUtterance], titles: Mapping[int, ParsedAgendaItem | None]) -> bool:
     """Return whether this heading line of imported minutes ends the current agenda item.
 
-    The meeting's closing (閉会) does. If the agenda has only one item, so does a heading between its title and the
-    first utterance.
+    After the first utterance, only the meeting's closing (閉会) does. Before it, any heading below the item's title
+    does, if the agenda has only that item.
     """
     if said:
         return bool((found := match_procedural_line(line.text)) and found["end"])

@@ -82,7 +82,8 @@ def _clear_ruling(appeal: Appeal, draft: str, actor: Actor, reason: str) -> None
 def remove_appeal(appeal: Appeal, *, reason: str, actor: Actor) -> Appeal:
     """Strike out an appeal that was recorded by mistake. Raises DomainError or ReasonRequired.
 
-    A request that had only been withdrawn gets that status back.
+    A request that the appeal reopened is closed again if nothing else has happened. Otherwise, one that ended without a
+    decision, as by withdrawal, gets that status back unless another appeal remains.
     """
     appeal = locked_row(appeal, actor, "remove_appeal")
     case = appeal.case

@@ -31,8 +31,8 @@ def notices(progress: RequestProgress) -> Iterator[Step]:
     """Yield the steps for sending the letters that announce each decision on a disclosure request.
 
     They go to a body that takes over the request, to the requester, and to third parties who objected. Unfinished ones
-    are left out once the request is closed or has lapsed. Also yields a step to cancel each unsent letter that may not
-    be sent any more.
+    are left out once the request is closed or has lapsed. Also yields a step to cancel each unsent letter that is
+    barred because the request has lapsed.
     """
     decisions = [row for row in progress.outcomes if row.kind not in ENDINGS]
     if not decisions and progress.is_open:

@@ -143,7 +143,7 @@ def search(progress: RequestProgress) -> Iterator[Step]:
 def awaiting_answers(progress: RequestProgress, step: Step, awaited: list[Referral]) -> Step:
     """Return the step marked as waiting for the answers to the `awaited` referrals.
 
-    In a municipality with a single officer, it gets a button for entering the answer instead.
+    In a municipality with a single officer, a user who may answer gets a button for entering the answer instead.
     """
     if "answer_referral" in progress.may and municipality.last_read().has_one_officer:
         button = Button("回答を入力", reverse("answer_referral", args=[awaited[0].pk]))

@@ -6,7 +6,7 @@ from enum import StrEnum
 class StepCode(StrEnum):
     """The values of `Step.code` for the workflow steps of a disclosure request.
 
-    A step that corresponds to an item of unfinished work in `disclosures.cases.open_points` has that item's code.
+    Some, such as "notice" and "appeal", are also the codes of unfinished work in `disclosures.cases.open_points`.
     """
 
     RECEIPT = "receipt"

@@ -56,7 +56,7 @@ class RequestProgress:
 
     @cached_property
     def awaited(self) -> list[AwaitedExecution]:
-        """The request's disclosures that were notified but have not been carried out."""
+        """The request's disclosures that were notified but have not been carried out for all their documents."""
         return awaited_executions(self.case) if self.has_outcome_or_appeal else []
 
     @cached_property

@@ -97,9 +97,10 @@ def make_decision(draft: Outcome, day: date, on: date, actor: Actor, *, follows_
 
 
 def is_changeable(outcome: Outcome) -> bool:
-    """Return whether the decision can become a draft again: nobody has been notified, and no other draft exists.
+    """Return whether the decision on a disclosure request can become a draft again.
 
-    It never can for a transfer, revocation, withdrawal or death, or once the request has lapsed.
+    Nobody may have been notified of it, any issued letter of it must be cancelled, and no other draft may exist. It
+    never can for a transfer, revocation, withdrawal or death, or once the request has lapsed.
     """
     case = outcome.case
     if outcome.kind in DECIDED_APART or outcome.notified_on or case.lapsed_on or draft_of(case):

@@ -21,8 +21,8 @@ def open_letter(letter: Letter, *, purpose: str, actor: Actor) -> Words:
 def check_letter(letter: Letter, *, purpose: str, actor: Actor, is_step: bool = False) -> tuple[Words, list[Telling]]:
     """Log the access, and return a letter's decrypted content and the passages that would identify the requester.
 
-    Passages are only searched for in a letter to a third party. Pass `is_step` from the case page, which shows the
-    letter on every load, to log only once per visit. Raises CaseKeyErased.
+    Passages are only searched for in a letter to a third party. With `is_step`, for a form that is loaded repeatedly, a
+    recent access by the same user for the same purpose is not logged again. Raises CaseKeyErased.
     """
     (note_visit if is_step else note_look)(letter.case, purpose=f"{letter.get_kind_display()}の{purpose}", actor=actor)
     words, person = decrypt_letter(letter), person_of(letter.case)
@@ -41,8 +41,9 @@ def encrypt_letter(letter: Letter, words: Words) -> None:
 
 
 def texts_of(words: Words) -> list[tuple[str, str]]:
-    """Return (heading, text) for the parts of a letter that inform its addressee, without their own name
-    and address.
+    """Return (heading, text) for a letter's opening paragraph, its sections, and its title if entered by hand.
+
+    The addressee's fields are left out, and the office's address is removed from the sections.
     """
     ours = municipality.current().address  # the requester may live in the same street as the office
     title = [("標題", words["title"])] if redraft_merge.has_own_title(words) else []

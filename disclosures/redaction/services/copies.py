@@ -1,6 +1,6 @@
 """Services that submit, generate, approve, send back and download a redacted copy (交付用の写し).
 
-A background job generates the copy, and a second person approves it.
+A background job generates the copy, and normally a second person approves it.
 """
 
 import json

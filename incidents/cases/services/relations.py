@@ -74,7 +74,8 @@ def review_knowing_day(
 ) -> Incident:
     """Settle whether the incident was already known on `day`, the earlier date of a related case.
 
-    If `adopts`, its reporting deadlines count from that day. Otherwise `reason` records why it was not known then.
+    If `adopts`, that day is stored as a date known, from which reporting deadlines normally count. Otherwise `reason`
+    records why it was not known then.
     """
     incident = lock_and_authorize(incident, actor, "review_knowing_day")
     incident.check_lock(lock)

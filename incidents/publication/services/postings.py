@@ -52,9 +52,10 @@ def take_down_release(release: Statement, *, reason: str, actor: Actor) -> Relea
 
 
 def take_down_outdated(papers: QuerySet[Statement], *, reason: str, actor: Actor) -> None:
-    """Take down any of these press releases that are posted, inside the transaction of a correction or cancellation.
+    """Take down any of these press releases that are posted, inside the caller's transaction.
 
-    Undoing that step does not post them again.
+    It serves a correction, a cancellation, or a sending that no longer counts. Restoring a cancelled incident does not
+    post them again.
     """
     for posting in ReleasePosting.objects.filter(statement__in=papers, is_removed=False):
         posting.store_as(actor, action="take_down_release", reason=reason, is_removed=True)

@@ -44,8 +44,8 @@ class EditableItems:
     def changed(self, layout: Layout, removed: Collection[str], added: Sequence[Mapping[str, str]]) -> Layout:
         """Return `layout` without the items whose keys are in `removed`, and with the `added` items.
 
-        New items go before a letter's closing sections: the appeal instructions (教示) and the contact details
-        (問合せ).
+        New items go before the unnumbered sections that end a letter, such as the appeal instructions (教示) and the
+        contact details (問合せ).
         """
         kept = [item for item in self.of(layout) if item["key"] not in removed]
         place = len(kept)

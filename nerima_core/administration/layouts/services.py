@@ -54,7 +54,10 @@ def adopt_layout(layout: SheetLayout, *, actor: Actor, on: date) -> SheetLayout:
 
 @transaction.atomic
 def adopt_all_layouts(*, actor: Actor, on: date) -> int:
-    """Adopt (採用) every listed layout that is not adopted yet and has no invalid text, and return how many."""
+    """Adopt (採用) the listed layouts that are not adopted yet, and return how many.
+
+    Layouts that have an invalid text or whose use has ended are skipped.
+    """
     rules.require_action(actor, "adopt_all_layouts")
     waiting = [one for one in listed(on) if one.adopted_on is None and not part_errors(one.as_mapping())]
     return sum(_adopt(_locked_versions(layout.code), actor, on) for layout in waiting)
@@ -146,7 +149,7 @@ def _write(layout: SheetLayout, texts: Layout, actor: Actor, action: str, reason
 
 
 def _require_unique_title(layout: SheetLayout) -> None:
-    """Raise ValidationError if the layout is a custom letter and another one in use has the same title.
+    """Raise ValidationError if the layout is a custom letter and another one without an end date has its title.
 
     Users pick custom letters by title. The check also prevents a double submission from creating a duplicate.
     """

@@ -20,7 +20,10 @@ _LEFT_OUT = {
 
 
 class MasterAdmin(ReferenceAdmin):
-    """The admin for a master table, which lists the same rows and columns as the master data pages (マスタ管理)."""
+    """The admin for a master table, which lists the rows that the user may see.
+
+    Its columns are the default ones of the master data pages (マスタ管理), without the action links.
+    """
 
     master: Master
 

@@ -57,13 +57,13 @@ class Master:
     """The declaration of a master table, from which its list, detail, create, edit and end pages are generated.
 
     code         identifies the master in URLs
-    description  one sentence, shown on the index and above the form
+    description  a short text, shown on the index and above the form
     columns      field names or Columns for the list; the period is added if the model has one
     name         the title of the pages, instead of the model's verbose name
     form         a ModelForm with extra fields or validation; use the admin's form if there is one
     fields       the form's fields; by default those that `form` names, else all editable ones
     optional_notes  by field, the text shown instead of "optional" (任意) if some rows require the field
-    action       the permission rule for writing, which is also the action recorded in the audit trail
+    action       the permission rule for writing, and the audit trail's action unless `save` is set
     search       the fields that the search box searches
     filters      fields with choices, each shown as a drop-down filter
     initial      returns the initial values for a new row
@@ -76,7 +76,7 @@ class Master:
     can_end      False if rows are ended by another procedure
     create_page  the URL name of a page that creates more than the bare row, for users who may open it
     after_create returns the URL to redirect to after creating a row, instead of the list
-    after_save   returns the URL to redirect the user to after any save, or "" for the usual one
+    after_save   returns the URL to redirect the user to after a save that needs no approval, or "" for the usual one
     listed       narrows the QuerySet of the list
     links        returns (label, URL) pairs for a row's page
     series       the fields shared by all periods of one setting; empty if the whole table is one setting,

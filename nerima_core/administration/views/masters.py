@@ -34,7 +34,7 @@ INDEX = ("マスタ管理", "master_list")
 
 
 class MasterIndexView(PageMixin, generic.View):
-    """The index of all master tables, grouped by topic."""
+    """The index of the master tables, grouped by topic, without those of features that are switched off."""
 
     def get(self, request: HttpRequest) -> HttpResponse:
         context = {
@@ -276,7 +276,7 @@ class EndMasterView(EditMasterView):
         return form_for(self.master, shown=["valid_to"])
 
     def get_next_url(self, result: Any) -> str:
-        """Return `?next=` if given, else the row's detail page, where it can be copied for the following period."""
+        """Return the URL to go back to if `?next=` is given, else that of the row's detail page."""
         if "next" in self.request.GET:
             return self.get_back_url()
         return display.row_url("view_master", self.master, self.row)

@@ -43,7 +43,7 @@ class OverBudget(TableError):
 class Budget:
     """The remaining resource limits for reading the files of one upload.
 
-    A reader calls `spend` before it does the work. Keyword arguments lower individual limits.
+    A reader calls `spend` as it works. Keyword arguments lower individual limits.
     """
 
     def __init__(self, **most: int) -> None:

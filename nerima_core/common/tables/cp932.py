@@ -36,7 +36,10 @@ def in_cp932(text: str) -> bool:
 
 
 def with_windows_forms(text: str) -> str:
-    """Replace JIS and Mac characters with their Windows equivalents (〜 → ～, − → －, か゛ → が)."""
+    """Replace JIS and Mac characters with their Windows equivalents (〜 → ～, − → －).
+
+    A kana followed by a combining voicing mark (U+3099, U+309A) becomes one character, if there is one.
+    """
     return _VOICED.sub(lambda pair: unicodedata.normalize("NFC", pair[0]), text).translate(_TWINS)
 
 

@@ -152,7 +152,10 @@ def shown_number(value: int | float, code: str, epoch: datetime) -> str:
 
 
 def _section_for(value: float, code: str) -> tuple[_Section | None, bool]:
-    """Return the format section that applies to `value` (None if none does), and whether a minus sign must be added."""
+    """Return the format section that applies to `value` (None if none does), and a flag for the sign.
+
+    The flag says whether a minus sign must be added if the value is negative.
+    """
     sections = [one for one in _sections(code)[:3] if "@" not in one.codes]
     if not sections or not code:
         return None, True

@@ -66,10 +66,7 @@ class NonCellKind(StrEnum):
 
     @property
     def is_shown(self) -> bool:
-        """Whether content of this kind counts as visible, so that a user must decide what to do with it.
-
-        Hidden text, deleted text and ruby do not count.
-        """
+        """Whether content of this kind counts as visible in the file. Hidden text, deleted text and ruby do not."""
         return self not in (NonCellKind.HIDDEN, NonCellKind.DELETED, NonCellKind.RUBY)
 
 
@@ -122,8 +119,8 @@ class SheetRow:
 class Sheet:
     """A worksheet, a table of a Word file, or a CSV file (whose sheet has no name).
 
-    Hidden sheets, rows and columns keep their text; the caller must skip them. A checkbox appears as ■ or □ in its
-    cell. `rows` omits a row that contains only the lower part of a merged range.
+    Hidden sheets, rows and columns keep their text; the caller must skip them. A checkbox appears as □ in its cell, or
+    as ■ or ☑ if ticked. `rows` omits a row that contains only the lower part of a merged range.
     """
 
     name: str
@@ -137,7 +134,7 @@ class Sheet:
 class Book:
     """The sheets that were read from one file.
 
-    `encoding` is a key of `common.tables.decoding.LABELS`; `warnings` are Japanese sentences.
+    The file readers set `encoding` to a key of `common.tables.decoding.LABELS`; `warnings` are Japanese sentences.
     """
 
     name: str

@@ -80,7 +80,7 @@ class Styles:
         return {key: abstract.get(base, {}) | levels for key, (base, levels) in own.items()}
 
     def of(self, name: str | None) -> dict[str, str]:
-        """Return the run properties and list settings of the Word style `name`, including inherited ones."""
+        """Return the run and list properties in `_INHERITED` that the Word style `name` sets or inherits."""
         if not name:
             return {}
         if name not in self._resolved:

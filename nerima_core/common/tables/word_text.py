@@ -290,7 +290,8 @@ class _Line:
     def _special_element_text(self, element: Any) -> str | None:
         """Handle a symbol, content control, field mark, note reference, drawing or break, and return its text.
 
-        Return None for any other element, whose children the caller must read.
+        Return None for a content control with ordinary text and for any other element; the caller must read their
+        children.
         """
         tag = element.tag
         if tag == f"{W}sym":

@@ -79,7 +79,7 @@ def chip(words: str, kind: str = "", symbol: str = "") -> SafeString:
 @register.simple_tag
 @cache
 def migrated_chip() -> SafeString:
-    """Render the "migrated" (移行) badge, for an entry imported from the old paper register: `{% migrated_chip %}`."""
+    """Render the "migrated" (移行) badge, for an entry taken over from the earlier register: `{% migrated_chip %}`."""
     return format_html('<span class="chip" title="{}">移行</span>', "従来の台帳から移行した登録です")
 
 
@@ -122,8 +122,9 @@ def crumbs(*steps: str) -> dict[str, Any]:
 def due(end: date | Countdown | int, today: date | None = None) -> dict[str, Any]:
     """Render the number of days left until a deadline, counted from `today`: `{% due deadline %}`.
 
-    `today` defaults to the current date. An int is the number of days until an event, which takes place even on a
-    closed day. The colour is red at 2 days or fewer and when overdue, yellow from 3 to 7 days, and otherwise grey.
+    `today` defaults to the current date. A deadline on a closed day is counted to the last working day before it. An
+    int is the number of days until an event, which takes place even on a closed day. The colour is red at 2 days or
+    fewer and when overdue, yellow from 3 to 7 days, and otherwise grey.
     """
     if isinstance(end, date):
         end = Countdown.to(end, today or timezone.localdate())

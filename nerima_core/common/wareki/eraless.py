@@ -14,7 +14,8 @@ _ASKED = ERAS[:1:-1]  # 令和, 平成, 昭和; documents never omit the name of
 def readings_without_era(text: str) -> list[PartialDate]:
     """Return the dates that a text without an era, such as 「3年4月1日」, may mean, newest era first.
 
-    Return [] if the text names its era or a western year, or has no year. Raises DateTextError if it is not a date.
+    Return [] if the text names its era or a western year, has no year, or is a date that exists in none of those eras
+    (令和, 平成, 昭和). Raises DateTextError if it matches no date format.
     """
     if is_template(squeeze(text)):
         return []

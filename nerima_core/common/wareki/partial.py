@@ -13,7 +13,10 @@ from nerima_core.common.wareki.formats import format_date
 
 
 class Precision(TextChoices):
-    """How precisely a partial date is known. The label is shown beside the date that a form field echoes back."""
+    """How precisely a partial date is known.
+
+    Except for `DAY`, the label is shown beside the date that a form field echoes back.
+    """
 
     DAY = "day", "日まで"
     THIRD = "third", "旬まで"

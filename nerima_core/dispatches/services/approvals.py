@@ -399,9 +399,10 @@ def kept(kind: str, row: Model, *, actor: Actor, action: str) -> Iterator[None]:
 
 
 def void(kind: str, row: Any, *, actor: Actor, action: str) -> None:
-    """Void a draft's approval or approval request because the draft was edited.
+    """Void a draft's approval or approval request because the draft is edited.
 
-    The editing service calls this under the draft's lock, after its writes. Nothing happens if those changed nothing.
+    Call it under the draft's lock. Nothing happens if the web request has saved the draft unchanged and has changed no
+    other row, so an editing service should call it after its writes.
     """
     dispatch = dispatch_for_draft(kinds.get(kind), row)
     if dispatch.approval and row not in unchanged_rows():

@@ -46,7 +46,7 @@ _ACTIONS = [
 def stage_chips(stage: str, mark: str = "", is_short: bool = False) -> SafeString:
     """Render the status badges for a document's stage: `{% stage_chips letter.stage letter.mark %}`.
 
-    `mark` adds a warning badge that the document's basis was cancelled. `is_short` shows only the stage's last badge.
+    `mark` adds a warning badge with that text. `is_short` shows only the stage's last badge.
     """
     looks = _CHIPS[stage][-1:] if is_short else _CHIPS[stage]
     looks = [*looks, (mark, "err", "alert")] if mark else looks
@@ -57,7 +57,8 @@ def stage_chips(stage: str, mark: str = "", is_short: bool = False) -> SafeStrin
 def dispatch_panel(context: Any, code: str, row: Any) -> dict[str, Any]:
     """Render a panel with a document's approval and sending, and the available actions.
 
-    Usage: `{% dispatch_panel "letter" letter %}`. The panel lists nothing for a plain draft that was never submitted.
+    Usage: `{% dispatch_panel "letter" letter %}`. A draft without an approval state is listed only if it is a
+    correction.
     """
     kind, user = kinds.get(code), context["user"]
     if not rules.may(user, "view_dispatch"):

@@ -23,7 +23,7 @@ register = template.Library()
 
 @register.inclusion_tag("dispatches/_present_step.html", takes_context=True)
 def present_step(context: template.Context, code: str, row: Model, primary: bool = True) -> dict[str, object]:
-    """Render the buttons and form for a document's current step. Each button leads back to the current page.
+    """Render the buttons and form for a document's current step, which pass the current page as `next`.
 
     Usage: `{% present_step "council_letter" letter %}`, outside any form.
     """

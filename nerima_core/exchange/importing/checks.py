@@ -84,7 +84,7 @@ def check(
 def digest(checked: Checked) -> str:
     """Return a hash of the result of an import's dry run, which the user reviews.
 
-    The same file on an unchanged register gives the same hash.
+    It covers each row's outcome, changes and errors, so it differs if any of those do.
     """
     seen = hashlib.sha256()
     for draft in checked.drafts:

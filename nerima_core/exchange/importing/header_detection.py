@@ -55,7 +55,7 @@ def _is_subheading(upper: SheetRow, lower: SheetRow) -> bool:
     """Return whether `lower` can be the second row of a header whose first row is `upper`.
 
     `upper` must have at least two filled cells, and `lower` must be merged with it or fill one of its gaps. A data row
-    does neither.
+    rarely does either.
     """
     above = filled_positions(upper)
     return len(above) > 1 and (is_merged_with_above(lower) or bool(set(filled_positions(lower)) - set(above)))
@@ -85,8 +85,8 @@ def heading_parts(header: Sequence[SheetRow]) -> Parts:
 def stack_headings(above: Parts, row: SheetRow, mask: int, *, is_merged: bool) -> Parts:
     """Add the cells of `row` as subheadings under the headings `above`, for the columns in the bit `mask`.
 
-    Unless the row above has merged cells (`is_merged`), as in a CSV, an upper heading applies to the lower ones up to
-    the next upper heading.
+    If the row above has no merged cells (`is_merged` is false), as in a CSV, an upper heading applies to the adjacent
+    lower ones up to the next upper heading.
     """
     parts: Parts = {}
     upper: tuple[str, ...] = ()

@@ -114,9 +114,9 @@ def remember(
 ) -> None:
     """Save the user's import settings for reuse with later files whose headings have the hash `key`.
 
-    The settings are the column and value mappings, the operations on cell ranges, the answers, and the fixed values for
-    every row. Cell corrections and the permission to overwrite are not saved, because they apply to one file only. With
-    `operations` None, the saved operations stay.
+    The settings are the column and value mappings, the operations on cell ranges, the latest reusable answers
+    (`Options.lasting`), and the fixed values for every row. Cell corrections and `Options.corrects` are not saved,
+    because they apply to one file only. With `operations` None, the saved operations stay.
     """
     kept = ImportMatching.objects.filter(register=register, signature=key).first()
     kept = kept or ImportMatching(register=register, signature=key)

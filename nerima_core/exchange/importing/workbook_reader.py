@@ -205,9 +205,10 @@ def _exclusion_reason(layout: Layout, options: Options) -> LeftOut | None:
 
 
 def _question_excluded_sheet(found: ParsedImport, layout: Layout) -> None:
-    """Add a question about an excluded sheet if it has rows of several cells.
+    """Add a question about an excluded sheet if its first 30 rows include two with several cells.
 
-    It may be the register under other headings, or the rest of a single-record form (単票).
+    One is enough in a Word file. The sheet may be the register under other headings, or the rest of a single-record
+    form (単票).
     """
     if sum(len(filled_positions(row)) > 1 for row in layout.rows[:30]) > (layout.book.encoding != "docx"):
         words = f"「{layout.name}」（{summary(layout.rows[0])[:30]}…）には台帳の見出しがないため、読み取っていません。"

@@ -33,7 +33,7 @@ _NO_COPY_OF_LAYERS = (
 def examine(name: str, content: bytes, kind: FileType, seconds: int) -> Result:
     """Examine a PDF or workbook for hidden content in a separate process.
 
-    Raises Ended if it runs longer than `seconds` or out of memory.
+    Raises Ended if it runs longer than `seconds`, runs out of memory or crashes.
     """
     with temp_files.folder() as folder:
         return apart(lambda report: _examine(name, content, kind, Path(folder)), seconds)

@@ -56,7 +56,7 @@ def queue_review(now: datetime) -> None:
 def inspect_sent(file_pk: int) -> None:
     """Inspect one file for hidden content in the worker.
 
-    A missing file is ignored here, and is listed by the review.
+    A discarded or damaged file is ignored here; the one-time review (`list_exposures`) lists it if it was sent out.
     """
     with suppress(Discarded, ContentChanged), stoppable():
         inspect_file(StoredFile.objects.get(pk=file_pk), seconds=WORKER_SECONDS)

@@ -51,7 +51,7 @@ def _was_exposed(unknown: Concealed, was_copy: bool) -> bool:
     """Return whether hidden content that was newly found in an upload had left the office with it.
 
     `was_copy` says that a cleaned copy was sent instead of the upload. A copy could still leak through its fonts or a
-    viewer-dependent layer. Font findings add nothing for a file that a person approved as it is.
+    viewer-dependent layer. `SPELLING_FONT` and `UNTRIMMED_FONT` add nothing for a file that a person approved as it is.
     """
     if unknown.what in (SPELLING_FONT, UNTRIMMED_FONT):
         return was_copy

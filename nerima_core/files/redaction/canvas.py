@@ -55,7 +55,7 @@ class Variant:
 
 
 class Canvas:
-    """The rendering area of a PDF page: its visible part plus a margin.
+    """The rendering area of a PDF page: the part `sheet`, such as what is visible of it, plus a margin.
 
     `dots` is the resolution in pixels per point.
     """

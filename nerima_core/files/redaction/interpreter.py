@@ -86,7 +86,7 @@ class Painting:
     def is_read(self, annotation: Any) -> bool:
         """Return whether to parse the annotation into marks, which is so for visible form fields and links.
 
-        Any other annotation is a finding by itself.
+        Comments and the like are not parsed, because each is a finding by itself.
         """
         return annotation.get("/Subtype") in ("/Widget", "/Link") and not is_hidden(annotation)
 

@@ -31,7 +31,10 @@ _REPEATS = 0.2  # ink repeats if a shift changes it by less than this share of w
 
 
 def masked_letters(canvas: Canvas, page: Image.Image, letters: Sequence[Piece]) -> set[Piece]:
-    """Return the OCR letters at which the rendered `page` shows a masking pattern or a label such as 非開示 instead."""
+    """Return the OCR letters at which the rendered `page` shows a masking pattern or a label such as 非開示 instead.
+
+    The result is empty if there are fewer than two `letters`.
+    """
     return {*_on_pattern(canvas, page, letters), *_on_label(canvas, page, letters)} if len(letters) > 1 else set()
 
 

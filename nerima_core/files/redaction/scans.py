@@ -42,7 +42,10 @@ _TALLEST = 70  # pixels at 100 dpi (18 mm); a taller dark area is a photograph
 
 
 def letters_on_ink(canvas: Canvas, letters: Sequence[Piece]) -> set[Piece]:
-    """Return the invisible OCR letters at which the scan shows writing, rather than a blank, box, pattern or label."""
+    """Return the invisible OCR letters at which the scan shows writing, rather than a blank, box, pattern or label.
+
+    A blank is tolerated under a few symbols, and under a letter that OCR has merely placed beside its ink.
+    """
     canvas = Canvas(canvas.painting, canvas.sheet, _DPI)
     typed = {one: one.absent for one in canvas.painting.marks if one.kind is MarkKind.TEXT}
     (page,) = canvas.draw([Variant(typed)], smooth=True)

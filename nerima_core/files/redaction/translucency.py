@@ -243,7 +243,10 @@ def _remove_words(pdf: pikepdf.Pdf) -> None:
 
 
 def _make_opaque(pdf: pikepdf.Pdf) -> bool:
-    """Remove the transparency from the PDF in place, and return whether there was any."""
+    """Make the PDF's translucent content opaque in place, and return whether it had any, or a mask or blend mode.
+
+    What has an opacity of zero stays invisible.
+    """
     changed = False
     for item in objects.dictionaries(pdf):
         for key in {"/ca", "/CA"} & set(item.keys()):

@@ -28,8 +28,8 @@ _NUMBER = re.compile(rf"[{NUMERAL}](?:[-ー()]?[{NUMERAL}]){{6,}}")
 class Mentions:
     """Finds indirect mentions of the withheld `words`, such as half of a name or its reading in kana or romaji.
 
-    `kana` are the readings recorded with the redactions. `own` is the requester's own data, whose matches are not
-    mentions.
+    `kana` are the readings recorded with the redactions. `own` is the requester's own data: their address, and a name
+    part that they share with a withheld name, do not count unless that part was withheld by itself.
     """
 
     def __init__(self, words: Collection[str], kana: Collection[str] = (), own: Collection[str] = ()) -> None:
@@ -102,7 +102,7 @@ class Mentions:
     def _parts(self, passage: Passage, parts: Collection[str]) -> Iterator[tuple[int, ...]]:
         """Yield the character indexes of each place in the passage where one of `parts` is used as a name.
 
-        Half of somebody else's full name counts only if that half was withheld by itself.
+        A part that stands there as half of a full name counts only if it was withheld by itself.
         """
         breaks = {passage.offsets.get(cell.places[0], 0) for cell in passage.cells}
         spans = [

@@ -67,7 +67,7 @@ class Cell:
 
 @dataclass(frozen=True)
 class Passage:
-    """The normalized text of one or more cells, with a space at each gap.
+    """The normalized text of one or more cells, with a space at each gap within a cell but none between cells.
 
     `places` gives, for each letter of `text`, the indexes of the page's characters that it came from.
     """

@@ -55,8 +55,8 @@ def name_splits(name: str, lexicon: Lexicon) -> tuple[list[tuple[str, ...]], lis
 def _likeliest_split(name: str, pairs: Sequence[tuple[str, ...]], lexicon: Lexicon) -> list[tuple[str, ...]]:
     """Choose the likeliest split of a name of which the dictionary knows at most one half: 烏帽子太郎, 佐藤蒼空.
 
-    Return a list of that one split, or [] if none is likely. The split has only the surname if the rest is a dictionary
-    word. Ordinary words are kept whole where possible: 原因不明 is not split inside 原因.
+    Return a list of that one split, or [] if none is likely. If a known surname is followed by a dictionary word, the
+    split has only the surname. Ordinary words are kept whole where possible: 原因不明 is not split inside 原因.
     """
     ordinary = [word for word in lexicon.words(name) if word.kind not in {*NAMES, UNKNOWN}]
     clean = [pair for pair in pairs if not any(word.start < len(pair[0]) < word.end for word in ordinary)]

@@ -147,10 +147,10 @@ def is_role_or_label(text: str) -> bool:
 
 
 def full_name_score(text: str, known: Collection[str], lexicon: Lexicon) -> int:
-    """Score how much the text looks like a full name, from 0 to 2.
+    """Score how much the text looks like a full name, from 0 to 2. One or two letters always score 0.
 
-    2 is a known name or a surname with a given name. 1 is any other word with a given name, since the dictionary lacks
-    many surnames.
+    2 is a known name or a surname with a given name. 1 is any other word that ends in a given name of two letters or
+    more, since the dictionary lacks many surnames.
     """
     halves = [(text[:at], text[at:]) for at in range(1, len(text))] if len(text) > 2 else []
     if halves and (text in known or lexicon.split(text) or any(a in known and b in known for a, b in halves)):
@@ -189,7 +189,10 @@ def has_post(text: str, end: int) -> bool:
 
 
 def is_introduced(before: str) -> bool:
-    """Return whether the text before a name ends with a role, a date or a time, which a name can follow directly."""
+    """Return whether the text before a name ends with a role, the label 氏名, a date or a time.
+
+    A name can follow those directly.
+    """
     return bool(re.search(rf"(?:{_ROLES}|氏名|[本昨先今当同翌前後\d][日年月週]|午[前後]|\d[時分])の?$", before))
 
 
@@ -199,7 +202,7 @@ def is_institution(text: str, end: int) -> bool:
 
 
 def is_private_person(before: str) -> bool:
-    """Return whether the text before a name describes the person as a relative, a friend or a neighbour."""
+    """Return whether the text before a name describes a private person, such as a relative, friend or neighbour."""
     return bool(re.search(f"(?:{_PRIVATE}|隣[室家]?|近所|向かい|階[上下])(?:の|である|[・、(])?$", before))
 
 
@@ -467,7 +470,7 @@ def _by_context(text: str, lexicon: Lexicon) -> Iterator[Span]:
 
 
 def _in_lists(text: str, lexicon: Lexicon) -> Iterator[Span]:
-    """Yield the spans of the surnames listed after a label such as 出席者, and of unknown words between two of them."""
+    """Yield the spans of the surnames listed after a label such as 出席者, and of other words between two of them."""
     for found in _LIST.finditer(text):
         items = list(re.compile(f"{_K}+").finditer(text, *found.span("items")))
         known = [SURNAME in lexicon.kinds(item[0]) for item in items]

@@ -40,7 +40,7 @@ class SuggestionKind(models.TextChoices):
 class KnownParties(NamedTuple):
     """The known details of the requester, staff and third parties: names, addresses, numbers and email domains.
 
-    A name has a space between surname and given name.
+    A name should have a space between surname and given name; otherwise the dictionary tries to split it.
     """
 
     requester: Sequence[str] = ()
@@ -75,7 +75,7 @@ class _Find(NamedTuple):
 
 
 def suggest(pages: Sequence[PageText], known: KnownParties) -> list[Suggestion]:
-    """Return the suggested redactions for the pages, in reading order.
+    """Return the suggested redactions, page by page: first the text in reading order, then the unread ink.
 
     A name found on one page is searched for on all. The known details of the requester and the staff are left out.
     """
@@ -146,7 +146,7 @@ class _Parties:
     def places(self, layout: Layout, *, only_requester: bool = False) -> set[int]:
         """Return the indexes of the page's characters that spell the full name of the requester or a staff member.
 
-        A match that is only the beginning of a longer name is skipped.
+        A match is skipped if a typical last letter of a given name, such as 子, follows and so makes it a longer name.
         """
         letters = set(layout.letters)
         whole = self._requester if only_requester else self._spellings

@@ -57,7 +57,7 @@ class _InkFont(Font):
 
 
 class _Painting(Painting):
-    """A `Painting` (the marks that a PDF page draws) that includes every annotation that a viewer shows."""
+    """A `Painting` (the marks that a PDF page draws) that includes all annotations but hidden ones and pop-ups."""
 
     font_class = _InkFont
 

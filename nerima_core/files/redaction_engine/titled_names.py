@@ -159,8 +159,8 @@ def _in_other_letters(before: str, kind: str, lexicon: Lexicon) -> str:
 def _is_kana_name(name: str, kind: str) -> bool:
     """Return whether the kana before a title of this `kind` can be a name.
 
-    A polite word after a particle (のお母さん) cannot. Nor can the end of a clause (訪ねた先生), unless the title is an
-    honorific.
+    Kana that end in a polite word (おかあ of おかあさん) cannot. Nor can the end of a clause (訪ねた先生), unless the
+    title is an honorific.
     """
     if _POLITE_WORD.search(name):
         return False
@@ -170,7 +170,8 @@ def _is_kana_name(name: str, kind: str) -> bool:
 def _without_particle(kana: str, *, follows_word: bool) -> str:
     """Return the part of the kana before a title that can be a name (ひなた in 長女のひなた), or "".
 
-    A leading particle is stripped if `follows_word`. Without a space, at most the last seven kana are kept.
+    With `follows_word`, everything up to and including the first particle is stripped, unless that particle is in the
+    last two kana. Without a space, at most the last seven kana are kept.
     """
     if follows_word and (particle := _PARTICLE.search(kana[:-2])):
         kana = kana[particle.end() :]

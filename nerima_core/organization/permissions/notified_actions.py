@@ -17,8 +17,8 @@ class Subject:
 
     name         a format string over `row`
     departments  attribute paths, each leading to a department or to rows that each have a department
-    page         a URL name and the attribute for its argument, if the row has no URL of its own
-    request      the requesting action; whoever last performed it is notified, in any department
+    page         a URL name and the attribute for its argument, to link there instead of to the row's own URL
+    request      the requesting action; whoever last performed it is notified too, if they may view the row
     lead         the attribute and Subject of a row that may change together with this one; one notice then covers both
     mail_name    a format string for the email, where `name` is the mail-safe name (`notices.harmless_names`)
     named_by     the attribute path to the row that supplies the mail-safe name, if it is another row

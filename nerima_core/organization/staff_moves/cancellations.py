@@ -179,9 +179,9 @@ def _restore_departments(change: OrganizationChange, write: WriteContext) -> Non
 
 
 def _require_unused(created: list[Department], on: date, actor: Actor) -> None:
-    """Raise DomainError if any row still refers to a department that the cancelled reorganisation would have created.
+    """Raise DomainError if a department that the cancelled reorganisation would have created is still in use.
 
-    Such rows were entered after the reorganisation was registered.
+    It checks sub-departments and the rows that apps register as a `reassignment.Share`.
     """
     ids = [row.pk for row in created]
     found = [f"下位の組織{_named(below)}"] if (below := list(Department.objects.filter(parent__in=ids))) else []

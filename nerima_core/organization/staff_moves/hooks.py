@@ -16,8 +16,8 @@ from nerima_core.organization.models import Department, User
 class Move:
     """One person's move in a bulk staff move. The person may have no account.
 
-    number       the staff number (職員番号) in half-width characters; the username for someone with an account
-    departments  the person's departments from the move date on; empty for someone who leaves service (退職)
+    number       the staff number (職員番号) in half-width characters if an app's staff list has it, else the username
+    departments  the departments on the person's rows of the table; empty for someone who leaves service (退職)
     keeps        a concurrent post (兼務): the person also keeps their current posts, so nothing ends
     """
 

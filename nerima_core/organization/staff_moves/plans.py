@@ -101,7 +101,7 @@ class Plan:
 
     @property
     def people(self) -> list[Person]:
-        """The people affected by the move, in table order."""
+        """The people affected by the move: those in the table in its order, then stand-ins and successors."""
         return list(self._people.values())
 
     @cached_property

@@ -16,7 +16,7 @@ _TABLES_BY_GLYPH = ("glyf", "hmtx", "vmtx")
 class SharedFonts:
     """Merges the font subsets of many PDFs into one embedded copy per font.
 
-    Only TrueType fonts are shared. The fallback font for rare characters stays with its sheet.
+    Only TrueType fonts are shared. Any other font stays with its sheet.
     """
 
     def __init__(self, target: ObjectFile) -> None:

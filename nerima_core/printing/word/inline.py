@@ -27,7 +27,7 @@ def font_of(node: Node) -> Font:
 def paragraph_of(block: Node, content: Sequence[Node | str]) -> Paragraph:
     """Build a Word paragraph from the inline `content` of `block`.
 
-    It has no runs if the content is only HTML whitespace.
+    It has no runs if the content is only whitespace that HTML collapses.
     """
     line_height = block.get("line-height")
     paragraph = Paragraph(

@@ -58,7 +58,7 @@ class Writer:
     def _style(self, made: Any, paragraph: Paragraph) -> Font:
         """Apply the paragraph's heading style, if any, and return the font of its style.
 
-        A heading style takes the font of its first use, so that headings added later in Word match.
+        A heading style takes the font size and weight of its first use, so that headings added later in Word match.
         """
         if not paragraph.level:
             return Font()
@@ -141,7 +141,7 @@ def _spaced(blocks: list[Block]) -> list[Block]:
 def _format(form: Any, paragraph: Paragraph) -> None:
     """Apply the paragraph's indents, spacing and page-break settings to a python-docx paragraph format.
 
-    Only values that differ from the style are set, so that editing the style in Word still has an effect.
+    Default values are left unset, so that editing the style in Word still has an effect.
     """
     lengths = {
         "left_indent": paragraph.left,

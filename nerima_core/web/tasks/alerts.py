@@ -28,8 +28,9 @@ class AlertKind(Enum):
 class Alert:
     """One reminder about a task, which becomes a line of a notice.
 
-    `stages` name the reminder points that the task has reached, such as "late". The reminder is sent unless all of them
-    were already sent. `since` is the day on which the last one was reached.
+    `stages` name the reminder points that the task has reached, such as "late". The reminder is not sent if all of them
+    were already sent. For a deadline that is still ahead, `since` is the day from which an earlier notice may replace
+    it.
     """
 
     source: TaskSource
@@ -48,7 +49,7 @@ class Alert:
 
     @property
     def subject(self) -> str:
-        """A string that identifies the alert's task, and stays the same when the task's row is edited."""
+        """A string that identifies the alert's task by its source, its row and its URL (`reminded_url`)."""
         url = self.source.reminded_url(self.task)
         return f"{self.source.code} {getattr(row_of(self.item) or self.item, 'pk', '')} {url}"
 

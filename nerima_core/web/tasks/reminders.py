@@ -44,9 +44,10 @@ def send_deadlines(day: date, is_wanted: Wanted) -> int:
 
 
 class _Hourly:
-    """A recurring reminder run that reads all its sources once a day, and later only those with new or changed rows.
+    """A recurring reminder run that reads all its sources once a day, and later only those with changed rows.
 
-    A change of role assignments counts as a change in every watched source.
+    Only the sources that `is_watched` accepts are read again. A change of role assignments counts as a change in all of
+    them.
     """
 
     def __init__(self, is_watched: Wanted, *, deadlines_only: bool = False) -> None:
@@ -217,7 +218,7 @@ class _Delivery:
 
     @cached_property
     def _notified(self) -> dict[str, datetime]:
-        """A dict from URL to the time of the user's last notice that links to it."""
+        """A dict from URL to the time of the user's last notice that links to it, within the past year."""
         notices = Notice.objects.filter(user=self.user, created_at__date__gte=self.day - _KEPT).exclude(url="")
         return dict(notices.order_by("pk").values_list("url", "created_at"))
 

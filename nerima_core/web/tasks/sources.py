@@ -42,7 +42,8 @@ class Priority(Enum):
 class Task:
     """One thing that a user must do, as listed on the home page.
 
-    Without a deadline (`countdown`) it gets a suggested date (目安), counted from `since` or else from `day`.
+    Without a deadline (`countdown`) it usually gets a suggested date (目安), counted from `since` or else from `day`.
+    Housekeeping and `is_undated` tasks get none.
     """
 
     title: str
@@ -290,7 +291,7 @@ class TaskSource:
         return self.read(self.permitted(self.rows(), actions) if actions else self.own_rows())
 
     def cancelled_items(self) -> Iterable[Model]:
-        """Return the cancelled rows, whose dates a previously exported calendar file may contain. None by default."""
+        """Return the cancelled rows, whose dates a previously exported calendar file may contain. Empty by default."""
         return ()
 
     def dates(self, row: Any) -> Iterator[Due]:
@@ -376,7 +377,8 @@ class TaskSource:
         """Return a task that `department` must do, adjusted for the user who is viewing it.
 
         Office staff and auditors outside that department only wait for it, and once it is late their task is worded
-        `late_verb`. Everybody else gets the task unchanged.
+        `late_verb`. The task is unchanged for everybody else, if the office stands in for the department, or if
+        `department` is None.
         """
         oversees = self.user.roles_today & {Role.OFFICE, Role.AUDITOR}
         if not oversees or self.is_standing_in or department in {None, *self.user.department_ids_today}:
@@ -424,7 +426,7 @@ class TaskSource:
         return reduce(or_, (rules.permitted(rows, self.user, action) for action in held))
 
     def shared[T](self, key: str, read: Callable[[], T]) -> T:
-        """Return the result of `read`, computed once per page and shared under `key` by all task sources.
+        """Return the result of `read`, computed once and shared under `key` by the sources of one `sources_for` call.
 
         Do not call it inside a read that `memo` caches, because that cache would not notice the value changing.
         """

@@ -27,7 +27,7 @@ from registry.records.models import Partner
 class Volumes(NamedTuple):
     """The number of each kind of record that one past year adds.
 
-    `leaks` is how many of the `incidents` are reported to the Commission.
+    `leaks` is how many of the `incidents` are reported to the Commission. A year before the Act applied has none.
     """
 
     requests: int = 335

@@ -65,7 +65,7 @@ def scheduled_proposals(scenario: Scenario) -> list[Proposal]:
 
 
 def _proposal_story(scenario: Scenario, item: Mapping[str, Any]) -> Story:
-    """Create a sample proposal and advance it to the stage in `item`. The office acts a day after the department."""
+    """Create a sample proposal and advance it to the stage in `item`, acting as clerk, head and office in turn."""
     stage = item["stage"]
     day = scenario.ago(item["days"])
     department = scenario.activity(item["business"]).department

@@ -61,7 +61,7 @@ def load_records(scenario: Scenario) -> None:
 def import_linkages(scenario: Scenario) -> Story:
     """Import the demo's sample computer linkage records (電算結合) as the privacy office, in two batches.
 
-    First come the two that the README's tour uses, and on a later day the rest, up to the fixture's total.
+    First come the two that the fixture describes individually, and on a later day the rest, up to the fixture's total.
     """
     rows = []
     for item in (scenario.data["audited_linkage"], scenario.data["printed_linkage"]):
@@ -173,7 +173,7 @@ def _linkages(scenario: Scenario) -> Iterator[Values]:
 def _start(scenario: Scenario, place: int) -> date:
     """Return the start date of the sample record at position `place`.
 
-    One in thirty starts in each of the last three fiscal years, and the rest in `FIRST_YEAR`.
+    One in thirty starts in each of this fiscal year and the two before it, and the rest in `FIRST_YEAR`.
     """
     back = place % 30
     return fiscal_year.first_day(max(scenario.year - back, FIRST_YEAR) if back < 3 else FIRST_YEAR)
@@ -219,7 +219,10 @@ def _activity_reference(activity: ActivityVersion) -> ActivityReference:
 
 
 def load_files(scenario: Scenario) -> None:
-    """Create the sample files that residents look for most, and publish all migrated files that await publication."""
+    """Create the sample files that residents look for most, and publish the migrated files in bulk.
+
+    Files whose publication is not required or is still undecided stay unpublished.
+    """
     migrate_files([_file(scenario, item) for item in scenario.data["files"]], actor=SYSTEM, reason=SAMPLE)
     _abolish_unused_files(scenario)
     _name_recipients(scenario)

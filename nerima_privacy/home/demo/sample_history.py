@@ -43,7 +43,7 @@ def _record(scenario: Scenario, item: Mapping[str, Any]) -> LinkageVersion:
 
 
 def _change(scenario: Scenario, item: Mapping[str, Any]) -> Story:
-    """File a change to a sample linkage, and have the office accept it the next day.
+    """File a change to a sample linkage, and then have the office accept it.
 
     `item["by"]` selects who files it: the clerk with the head's approval, the head alone, or the only officer with an
     approval (決裁) on paper.

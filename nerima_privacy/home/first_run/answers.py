@@ -67,7 +67,7 @@ class Answers:
         return [Role.OFFICE, Role.SECRETARIAT] if self.council == "meetings" else [Role.OFFICE]
 
     def menu(self) -> list[str]:
-        """Return the labels of the menu entries that the office will see with these answers."""
+        """Return the labels of the menu entries that an administrator with the office role gets with these answers."""
         off = frozenset(features.all_modules().keys() - self.modules_used)
         return [entry.label for entry in menu_of(frozenset([Role.ADMIN, Role.OFFICE]), off)]
 

@@ -22,7 +22,10 @@ def manage(var_dir: Path, prefix: str) -> str:
 
 
 def backup(var_dir: Path, prefix: str, public_key: str) -> str:
-    """Return the full shell command that makes a backup of this installation right away."""
+    """Return the shell command that makes a backup of this installation right away.
+
+    It has Japanese placeholders where the folder or the public key is not known.
+    """
     ward = _served_ward(var_dir)
     if ward:
         return f"systemctl start nerima-privacy-backup@{ward}.service"

@@ -20,7 +20,7 @@ REPEAT = timedelta(days=3)
 
 
 def notify(now: datetime) -> None:
-    """Send the administrators and the office a notice, and thus a mail, about each unexpected operational problem.
+    """Send the administrators and the office a notice about each unexpected operational problem.
 
     A notice is repeated only after `REPEAT`. A problem that has ended is forgotten, so a recurrence is reported at
     once.
@@ -38,7 +38,8 @@ def url_of(problem: Problem) -> str:
 def is_worth_mailing(url: str) -> bool:
     """Return whether the notice that links to `url` should be mailed.
 
-    It should not if it concerns an operational problem that will be over when the mail arrives.
+    It should not if it concerns unsent mail, or an operational problem that has ended. A warning about this system's
+    own disk is always mailed.
     """
     _, is_problem, code = url.partition("#problem-")
     if not is_problem or code == "disk":  # the mailing worker may not see the disk of the host that warned

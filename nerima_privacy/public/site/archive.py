@@ -45,7 +45,10 @@ def file_name(url: str) -> str:
 
 
 class _Request(HttpRequest):
-    """A synthetic GET request for rendering a public page. It has no host, so absolute URLs use the public address."""
+    """A synthetic GET request for rendering a public page.
+
+    It has no host, so absolute URLs use the public address, or become relative links if none is set.
+    """
 
     def __init__(self, url: str, absolute: Callable[[str], str]) -> None:
         super().__init__()

@@ -19,7 +19,7 @@ from registry.file_register.models import PublicEntry
 
 
 class PageChangeKind(models.TextChoices):
-    """How a public page differs from the uploaded site. The members are in display order."""
+    """How a public page differs from the uploaded site."""
 
     REMOVED = "removed", "削除"
     CHANGED = "changed", "変更"

@@ -14,7 +14,7 @@ from registry.filing.procedure.undo_effects import Effect, named
 def shares_of(activity: int, departments: Collection[int], on: date) -> QuerySet:
     """Return the rows that list `departments` as responsible for an activity's work under privacy impact assessment.
 
-    Only work (事務) that has assessment duties on the day `on` counts.
+    Work (事務) whose assessment reports ceased to be published by the day `on` is left out.
     """
     works = AssessedWork.objects.as_of(on).filter(activity=activity)
     rows = WorkDepartment.objects.standing().filter(department__in=departments, work__in=works)

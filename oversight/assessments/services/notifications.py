@@ -37,9 +37,9 @@ def notifying_office(row: Assessment, on: date, actor: Actor) -> Iterator[None]:
 
 
 def _step_of_the_office(pk: int, on: date) -> str:
-    """Return the label of the privacy office's next step in the privacy impact assessment `pk`.
+    """Return the label of the next step of the privacy impact assessment `pk`, if the office must be told of it.
 
-    Return "" if it is not the office's turn.
+    That is the third-party review or the submission, once it is ready. Return "" otherwise.
     """
     if procedure.to_review(on).filter(pk=pk).exists():
         return procedure.REVIEW.label

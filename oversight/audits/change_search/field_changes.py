@@ -60,8 +60,9 @@ class FieldChange:
 def net_changes(rows: Sequence[IndexedChange], former: Mapping[str, str] | None = None) -> list[FieldChange]:
     """Return the net field changes over `rows`, which are one record's history rows, oldest first.
 
-    Bookkeeping fields and boxes left unticked are omitted. A version that began as a copy is compared with `former`,
-    the previous version's values, or else with the values that it was created with.
+    Bookkeeping fields and boxes left unticked are omitted. A new version is compared with `former`, the previous
+    version's texts. Without those, a record that `rows` create and then edit is compared with the values that it was
+    created with.
     """
     fields = indexed_fields(rows[0].register)
     is_edited_copy = rows[0].is_creation and (bool(former) or any(row.changes for row in rows[1:]))

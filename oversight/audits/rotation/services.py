@@ -18,8 +18,8 @@ from oversight.audits.rotation.schedule import Schedule
 def plan_rotation(*, first_year: int, years: int, actor: Actor, on: date) -> AuditRotation:
     """Create a rotation plan (中期監査計画) and spread the sections evenly over its remaining years, most urgent first.
 
-    A section that was audited since `first_year`, or has an audit planned, gets that audit's year. Raises
-    ValidationError, or DomainError if the years overlap another plan.
+    A section that was audited since `first_year`, or has an audit planned in the first remaining year, gets that
+    audit's year. Raises ValidationError, or DomainError if the years overlap another plan.
     """
     rules.require_action(actor, "plan_rotation")
     rotation = AuditRotation(first_year=first_year, years=years)

@@ -32,7 +32,7 @@ class AuditFigures:
     audited   no audit is outstanding, and an audit of the year is finalized
     waiting   an audit is outstanding, and the year is not over
     missed    the year planned for it ended without an audit
-    findings  findings of audits held by the day that are not confirmed as corrected; includes `overdue_findings`
+    findings  findings of finalized audits held by the day, not confirmed as corrected; includes `overdue_findings`
     """
 
     due: Figure

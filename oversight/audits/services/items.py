@@ -17,8 +17,8 @@ _ACTION, _REASON = "edit_reference", "見本の監査項目を、法に基づく
 def replace_sample_items(*, actor: Actor, on: date) -> list[AuditItem]:
     """Replace the sample audit items with the standard ones, and return the new items.
 
-    They apply from `on`, or from the day after the last audit held if that is later. Does nothing if the office has
-    edited or added an item.
+    They apply from `on`, or from the day after the last audit held if that is later. Does nothing unless every item
+    that has not ended by `on` is an unedited sample.
     """
     current = list(AuditItem.objects.exclude(valid_to__lte=on).select_for_update())
     if not current or any(item.source_note != SAMPLE_NOTE or item.history.count() > 1 for item in current):

@@ -105,10 +105,11 @@ class SheetHistory[Version: VersionModel]:
         return next((line for line in [*self.margin, *self.unprinted] if line.key == key), None)
 
     def latest_line(self) -> MarginLine | None:
-        """Return the history note of the most recently changed cell, preferring content that a person changed.
+        """Return the history note of the most recently changed cell, or None if there are no notes.
 
-        If one step changed several cells, or no cell was ever changed, the first on the sheet is returned. Returns None
-        if there are no notes.
+        Content is preferred to the dates that filings set, printed cells to unprinted fields, and a person's change to
+        the system's. If one operation changed several cells, or no cell was ever changed, the first on the sheet is
+        returned.
         """
         return max([*self.margin, *self.unprinted], key=self._recency, default=None)
 

@@ -57,7 +57,7 @@ def between(pairs: Iterable[tuple[Any, Any]]) -> list[list[Change]]:
 def with_readable_changes(writes: Sequence[HistoryEntry]) -> list[HistoryEntry]:
     """Return copies of the history entries whose changes show codes and JSON as readable text.
 
-    Runs a few queries per table.
+    An entry without an earlier state gets no changes. Runs a few queries per table.
     """
     found: dict[models.Model, list[Change]] = {}
     for model in {type(write.after) for write in writes}:
@@ -164,8 +164,8 @@ class StoredValues:
 def stored_values(trails: Iterable[Sequence[Any]], links: Iterable[Link]) -> list[StoredValues]:
     """Return the raw values that the history rows set, as signed in the audit trail, newest first.
 
-    `trails` has one sequence of history rows for each database row that makes up a record. Encrypted personal data is
-    omitted, and so is a row without a readable entry in `links`.
+    `trails` has one sequence of history rows for each database row that makes up a record. Each `SealedField`
+    (encrypted personal data) is omitted, and so is a row without a readable entry in `links`.
     """
     by_row = {(link.table, link.row): link for link in links}
     found = [one for rows in trails if rows for one in _stored_values(rows, by_row)]

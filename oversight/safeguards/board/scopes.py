@@ -17,7 +17,7 @@ from oversight.safeguards.models import SafeguardPlan
 
 
 class Scope:
-    """The fiscal year, plan and sections (課) that a query on security safeguards covers. Runs three queries.
+    """The fiscal year, plan and sections (課) that a query on security safeguards covers. Runs up to three queries.
 
     People and things are counted as of `day`, the day of that year nearest to `today`. Lateness is judged as of
     `today`.

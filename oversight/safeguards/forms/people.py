@@ -156,7 +156,7 @@ class EditCourseForm(CourseForm, TwoColumnLockForm):
 class ImportAttendanceForm(UploadForm):
     """The form for uploading a course's attendance list.
 
-    If the list names another course, the import's review page asks the user about it.
+    If the list names just one course and it is a different one, the import's review page asks the user about it.
     """
 
     attended_on = date_field("受講した日", required=False, side=DateDirection.PAST)

@@ -26,7 +26,7 @@ class PlanForm(RowForm, TwoColumnLockForm):
             self.fields[name].disabled = True  # the field keeps its value and is not shown
 
     def lines(self) -> list[list[forms.BoundField]]:
-        """Return the bound fields grouped into display rows, each yearly security duty with its dates.
+        """Return the bound fields grouped into display rows, so that a security duty is beside its dates.
 
         Fields of features that are switched off are omitted.
         """

@@ -44,7 +44,7 @@ def edit_log_review(review: LogReview, *, values: Mapping[str, Any], lock: int, 
 
 @transaction.atomic
 def cancel_log_review(review: LogReview, *, reason: str, actor: Actor) -> int:
-    """Cancel a log review, so that its period is unreviewed again. A linked incident is not affected."""
+    """Cancel a log review, so that it no longer counts for its period. A linked incident is not affected."""
     _require_office(locked(review, actor, "cancel_log_review"), actor)
     return cancel(review, False, actor, "cancel_log_review", reason)
 

@@ -156,7 +156,7 @@ def _role(row: Designation) -> tuple[Any, ...]:
 def _is_repeated(row: Designation, same_number: Sequence[Designation]) -> bool:
     """Return whether `same_number` already has the same designation for an overlapping period.
 
-    Raises ValueError if the department lists the staff number under another name.
+    Raises ValueError if the department lists the staff number under another name in an overlapping period.
     """
     others = [one for one in same_number if one.department_id == row.department_id and _overlap(one, row)]
     if row.number and (other := next((one for one in others if name_key(one.name) != name_key(row.name)), None)):

@@ -26,9 +26,7 @@ class LeftoverRowsRule(Rule):
     is_foreseen = True
 
     def hanging_on(self, activities: Any, day: date) -> QuerySet:
-        """Return the rows that refer to one of `activities` (primary keys, or a queryset of them) and have not ended by
-        `day`.
-        """
+        """Return the rows that still depend on one of `activities` (primary keys, or a queryset of them) on `day`."""
         raise NotImplementedError
 
     def links(self, rows: Sequence[Any]) -> Iterable[tuple[int, int]]:
@@ -78,7 +76,7 @@ class DependentRow:
 
 
 def visible_dependent_rows(user: User, activity: int, day: date) -> list[DependentRow]:
-    """Return the rows that depend on the activity and have not ended by `day`, as far as the user may see them.
+    """Return the rows that still depend on the activity on `day`, as far as the user may see them.
 
     The abolition page lists them.
     """

@@ -91,16 +91,16 @@ class RegisterSnapshot:
     def is_over(self, version: Version) -> bool:
         """Return whether a version that `entries` returned has ended, or is being terminated and so counts as ended.
 
-        The termination may be pending, or accepted and due within `NOTICE` (30 days). A period that merely runs out may
-        still be renewed, so it does not count in advance.
+        The termination may be pending or, if the source defines `ends`, accepted and due within `NOTICE` (30 days). A
+        period that merely runs out may still be renewed, so it does not count in advance.
         """
         return version.valid_to is not None and (version.valid_to <= self.day or version.is_ending)
 
     def _ending(self, source: RelatedVersions, versions: Sequence[Version]) -> set[int]:
-        """Return the pks of the versions with an accepted termination that takes effect within `NOTICE` (30 days).
+        """Return the pks of the versions with an accepted termination (`source.ends`) within `NOTICE` (30 days).
 
-        Usually no version ends that soon. The query is then skipped, so that proposal steps do not invalidate the
-        cached result.
+        The set is empty if the source has no `ends`. Usually no version ends that soon. The query is then skipped, so
+        that proposal steps do not invalidate the cached result.
         """
         near = [one.pk for one in versions if one.valid_to and self.day < one.valid_to <= self.day + NOTICE]
         if not (source.ends and near):

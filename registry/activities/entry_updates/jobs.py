@@ -51,7 +51,7 @@ def finish_without_job(now: datetime) -> None:
 
 
 def _finish(update: EntryUpdate) -> None:
-    """Finish an interrupted bulk update of register entries, and notify the owner of its last background job.
+    """Finish a due or interrupted bulk update of register entries, and notify the owner of its last job, if any.
 
     That user was told that the job had failed.
     """

@@ -68,7 +68,7 @@ class Outdated(NamedTuple):
 class OutdatedEntry:
     """An activity, file or record whose text is outdated by one change, such as a reorganization.
 
-    `versions` has the new values for each of its versions.
+    `versions` has the new values for each of its outdated versions.
     """
 
     source: type[CopiedFactSource]
@@ -129,7 +129,7 @@ class CopiedFactSource:
 
     @classmethod
     def page(cls) -> str:
-        """Return the URL name of the page of one activity, file or record in this source's register.
+        """Return the URL name of a page of this source's register: by default, the page that shows one entry.
 
         The register is switched off whenever that route is.
         """

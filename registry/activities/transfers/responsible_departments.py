@@ -49,7 +49,7 @@ def owners_after_splits(activity: int) -> dict[int, int]:
 def owners_after_splits_by_activity(activities: Collection[int]) -> dict[int, dict[int, int]]:
     """Return, for each activity, a dict from its department's split predecessors, and theirs, to that department.
 
-    Takes two queries.
+    Takes at most two queries.
     """
     split, ties = split_by(today := timezone.localdate())
     found: dict[int, dict[int, int]] = {activity: {} for activity in activities}

@@ -32,7 +32,7 @@ def start_disposal(
 ) -> Job:
     """Record the decision on the disposal list, and queue the job that destroys its documents.
 
-    Raises the same errors as `decide_disposal`.
+    Raises the same errors as `record_decision`.
     """
     expired = run_out(disposal)  # before the lock is taken; the job checks each document again
     with transaction.atomic():

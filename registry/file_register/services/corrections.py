@@ -136,9 +136,7 @@ class Files(CustomFieldRegister):
         return moved
 
     def check_corrected_day(self, version: PersonalFileVersion, on: date) -> None:
-        """Raise ValidationError if `on` would move the start of the file's first version to after its first
-        publication.
-        """
+        """Raise ValidationError if `on` would postpone the file's first version to after its first publication."""
         first = version.file.public_entries.order_by("published_on").first()
         if version.replaces_id is None and first and on > max(first.published_on, version.valid_from or on):
             day = format_date(first.published_on)

@@ -48,7 +48,7 @@ class AbstractPlanChange(DepartmentScoped, TrackedModel):
 
     @property
     def is_duplicate(self) -> bool:
-        """Whether the request deletes whole register entries because they were filed twice."""
+        """Whether the request withdraws whole register entries because they were filed twice."""
         return any(member.get("is_duplicate") for member in self.members)
 
     @property

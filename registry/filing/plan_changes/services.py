@@ -101,7 +101,7 @@ def last_day_field(plan: Plan) -> str:
 
 
 def remarks(plans: Sequence[Plan], on: date | None) -> Iterator[str]:
-    """Yield warnings about inconsistencies from moving these start or end dates to `on`; None means canceling."""
+    """Yield warnings about the consequences of moving these start or end dates to `on`; None means canceling."""
     return (f"{one.title}：{words}" for one in plans for words in one.timeline.remarks(one, on))
 
 

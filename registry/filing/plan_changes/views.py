@@ -118,7 +118,7 @@ class SubmitView(ServiceFormView):
     """The page on which a department asks to move or cancel a register entry's accepted start or end (予定の変更).
 
     The URL's `what` is "start" or "end" to move that date, "cancel" to cancel a start, "continue" to cancel an end, or
-    "duplicate" to delete an entry that was filed twice.
+    "duplicate" to withdraw an entry that was filed twice, which only the privacy office may ask.
     """
 
     form_class, service, template_name = PlanChangeForm, services.submit_plan_change, "registry/submit_plan_change.html"

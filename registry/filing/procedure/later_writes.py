@@ -57,7 +57,7 @@ class Remainder:
     """A row that was changed again after the action being undone, with the changes that the undo will leave.
 
     It is listed on the undo's page. `writes` maps each later action to its history row, the labels of the fields that
-    it wrote, and the URL of its own undo.
+    it wrote ("" unless the row is in `Scope.own`), and the URL of its own undo, if any.
     """
 
     title: str

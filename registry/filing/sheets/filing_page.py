@@ -13,7 +13,7 @@ _MOST_TABS = 4  # with more sheets, they are chosen from a collapsed list
 class Filing:
     """The content of a filing's page: its sheets as tabs, with the comments and findings placed at their lines.
 
-    The clerk, the head and the office see the same page, except for the links that their permissions allow.
+    It serves the pages of the clerk, the head and the office alike.
 
     tab         the requested tab, if any; otherwise `default`, unless another tab needs more attention
     own_lines   lines about the filing as a whole, which are shown with every sheet

@@ -30,9 +30,9 @@ def version_to_change[Version: VersionModel](
 ) -> Version:
     """Return the register entry's version on which a change of one cell from `starts_on` is to be based.
 
-    That is the version in force on that day, or `opened` if the day is None. `opened` is the version whose cell the
-    user edited, and `lock` its save counter at that time. Raises StaleEdit if it was saved since, and OtherVersion if
-    the version in force has other text in the cell.
+    That is the version in force on that day, but never one earlier than today's, or `opened` if the day is None.
+    `opened` is the version whose cell the user edited, and `lock` its save counter at that time. Raises StaleEdit if it
+    was saved since, and OtherVersion if the version to be changed has other text in the cell.
     """
     if lock != opened.serializable_value("lock"):
         raise StaleEdit(opened)

@@ -37,7 +37,7 @@ class FilingSheet:
 
     @cached_property
     def is_mended(self) -> bool:
-        """Return whether the sheet was changed since its reviewer returned it."""
+        """Return whether to show the sheet as changed since its reviewer returned it."""
         return False
 
     def read(self) -> list[SheetLine]:

@@ -11,7 +11,7 @@ from registry.records.partners.replacements import labels_of, shared_values
 
 
 def copied_term_remarks(record: RecordVersion) -> Iterator[str]:
-    """Yield warnings about possibly outdated contract terms that a draft change copied from the previous version.
+    """Yield warnings about possibly outdated contract terms that a change copied from the previous version.
 
     Nothing is updated automatically, because a longer period may mean either an amended contract or a new one.
     """

@@ -31,7 +31,8 @@ def _is_recent(then: date | None, day: date) -> bool:
 class UnsignedContracts(RecordRule):
     """A rule that finds new contracts in force without a signing date for their privacy clauses (特記事項).
 
-    The date is expected if the previous contract had one, or if the filing promised the clauses.
+    The date is expected after a contract that had one, or for a new term after a migrated contract, unless the contract
+    renews automatically. If no earlier contract had one, it is also expected if the filing promised the clauses.
     """
 
     code = "unsigned"

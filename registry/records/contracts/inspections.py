@@ -31,7 +31,10 @@ INSPECTED = {False: "未実施", True: "実施済"}
 
 @dataclass(frozen=True)
 class Inspection:
-    """The next on-site inspection of an outsourcing. `record` is the pk of the outsourcing's version in force."""
+    """The next on-site inspection of an outsourcing.
+
+    `record` is the pk of the outsourcing's version in force, or of the contractor's last version if it has left.
+    """
 
     record: int
     title: str

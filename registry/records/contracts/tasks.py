@@ -95,9 +95,9 @@ class ContractsToRenew(TaskSource):
 
 @register
 class EmptyRenewals(TaskSource):
-    """The task of withdrawing a draft renewal batch that has no contracts left to renew.
+    """The task of withdrawing a draft renewal batch whose department has no contracts left to renew.
 
-    Its contracts were changed or ended in another way, so `ContractsToRenew` does not link to the batch.
+    They may have been changed or ended in another way. `ContractsToRenew` then does not link to the batch.
     """
 
     code = "empty_renewals"

@@ -49,7 +49,7 @@ def filing_of(checks: Checks, comments: Sequence[ReviewComment], submission: Seq
 def _return_actions(proposal: Proposal) -> list[str]:
     """Return the audit trail actions that count as sending the proposal back, from its current reviewer's viewpoint.
 
-    Once it is submitted, a return by the department head is left out, because the office never saw that state.
+    While its status is SUBMITTED, a return by the department head is left out, because the office never saw that state.
     """
     actions = ["return_proposal", "reopen_proposal"]
     return actions if proposal.status == Status.SUBMITTED else [*actions, "send_back_proposal"]

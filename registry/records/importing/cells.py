@@ -267,8 +267,9 @@ class ActivityNameCell(_ActivityCell):
     def clean(self, value: Any, row: Any = None, *, draft: Any = None, **kwargs: Any) -> ActivityReference | None:
         """Return the activity that the cell names. For an empty cell, return the one found by number, or None.
 
-        Raises UnknownValueError if no activity has the name, if several do and neither the row's number nor its
-        department decides, or if the number is another activity's.
+        The name already stored on the record is accepted even if it is not registered. Otherwise raises
+        UnknownValueError if no activity has the name, or if several do and neither the row's number nor its department
+        decides. It is also raised if the number is another activity's.
         """
         text, standing = plain(value), draft.state.get(self.attribute)
         numbered: ActivityReference | None = draft.values.get(self.attribute)

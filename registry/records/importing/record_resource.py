@@ -91,7 +91,7 @@ class RecordResource(RegisterResource):
     # Export
 
     def get_queryset(self) -> QuerySet:
-        """Return the newest version of every record that has a period of validity."""
+        """Return the record versions that have a period of validity and that no other such version replaces."""
         model: Any = self.kind.model  # typed as the abstract base, which lacks the fields of a kind
         begun = model.objects.filter(valid_from__isnull=False)
         return begun.filter(~Exists(begun.filter(replaces=OuterRef("pk")))).order_by(self.kind.identity)
@@ -118,7 +118,8 @@ class RecordResource(RegisterResource):
     def missing(self, headers: Any) -> list[str]:
         """Return the labels of the required columns that `headers` lacks.
 
-        An activity's number can replace its name, and any one content column is enough.
+        An activity's number can replace its name, and any one content column is enough. The using department's column
+        is not required if the providing department has one.
         """
         there = set(headers)
         named = {self.fields[name].label for name, number in _NUMBERS.items() if self._label(number) in there}
@@ -367,10 +368,11 @@ class RecordResource(RegisterResource):
         return {}
 
     def _check_company_change(self, draft: Draft, corrected: OutsourcingVersion) -> Faults:
-        """Return an error if an imported row renames the contractor of a contract that already has a history.
+        """Return an error if an imported row gives another contractor's name to a contract that has a history.
 
-        That history is subcontracts, inspections, incidents and the like. A similar name is taken as a spelling
-        correction, with a remark. Any other is an error unless the user chose to correct records by ID (`corrects`).
+        That history is subcontracts, inspections, incidents and the like. A known name of the same company is accepted,
+        and a similar one is taken as a spelling correction, with a remark. Any other is an error unless the user chose
+        to correct records by ID (`corrects`).
         """
         stored = draft.standing
         if not _reassigns_contract_facts(stored, corrected):

@@ -74,8 +74,8 @@ def prefilled_from(
 def _is_copied(source: RecordVersion, name: str) -> bool:
     """Return whether the field `name` is copied when a new record is prefilled from the earlier record `source`.
 
-    Dates, blanks, the fields in `_NEVER_COPIED` and facts about the outside party are not. That party's facts would
-    remain if another name were entered, and a registered party supplies its own address.
+    Dates, blanks, the fields in `_NEVER_COPIED` and facts about the outside party other than its name are not. Those
+    facts would remain if another name were entered, and a registered party supplies its own address.
     """
     if name in partner_fields(kind_of(source)):
         return False

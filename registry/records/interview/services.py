@@ -78,7 +78,7 @@ def _update_proposal(proposal: Proposal, answers: Answers, actor: Actor) -> None
 def add_missing_sheet(proposal: Proposal, *, kind: RecordKind, actor: Actor) -> RecordVersion:
     """Add a sheet of `kind` to the proposal, prefilled from the sheet that requires it, if any.
 
-    If the proposal already has a sheet of that kind, return it instead.
+    If the proposal already has a sheet of that kind, other than an end (終了), return it instead.
     """
     records = [one for one in lock_and_authorize(proposal, actor, "add_record").records() if not one.is_end]
     if added := next((one for one in records if kind_of(one) is kind), None):
@@ -118,9 +118,10 @@ def answer_questions(
 
     Raises as `edit_record` does.
 
-    `lock` is None when one cell is saved, which skips the check for a stale edit.
-    `alone` lists the questions that change no other sheet. With `fills_earlier`, earlier sheets are updated too.
-    A newly selected choice adds the sheet that it requires.
+    A `lock` of None skips the check for a stale edit. `alone` lists the questions that change no other sheet. With
+    `fills_earlier`, earlier sheets are updated too. A newly selected choice adds the sheet that it requires, if that is
+    missing.
+
     Returns the labels of changed questions whose old sentence may remain, reworded by hand or in a paper (資料).
     """
     records = lock_proposal(record.proposal).records()

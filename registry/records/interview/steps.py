@@ -163,10 +163,10 @@ def first_unfinished_sheet(among: Sequence[RecordVersion], records: Sequence[Rec
 
 
 def resume_url(user: User, proposal: Proposal) -> str:
-    """Return the URL at which to resume a draft: the first page with open questions, else the answer review
-    (回答の確認).
+    """Return the URL at which to resume a draft: its first page with open questions, else its answer review.
 
-    A returned draft always opens at the review, and one without sheets at the page for adding one.
+    A returned draft skips the questions, and one without sheets opens at the page for adding one. A user who can
+    neither edit it nor request approval gets the proposal's page instead of the review (回答の確認).
     """
     records = proposal.records()
     if not records:

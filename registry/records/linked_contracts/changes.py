@@ -36,8 +36,8 @@ def add_paired_change(draft: RecordVersion, *, actor: Actor) -> PairSheet | None
     """Add to the draft's proposal a matching change of its paired record, unless it has one; return that change.
 
     A pair is the outsourcing contract and the system linkage (電算結合) for one service. A new change takes over the
-    draft's effective date, changed partner and shared end date. Returns None if there is no paired record, or if it has
-    ended by then and the two do not end together. Raises DomainError.
+    draft's changed partner and shared end date, and its effective date unless the paired record begins later. Returns
+    None if there is no paired record, or if it has ended by then and the two do not end together. Raises DomainError.
     """
     change = cast(PairSheet, lock_record(draft))
     records = change.proposal.records()

@@ -33,9 +33,9 @@ def new_partner(sheet: Sheet) -> Partner:
 def suggested_partner(sheet: Sheet) -> Partner | None:
     """Return the entry of the partner register to which the record is linked by default, such as its contractor.
 
-    An amendment that only renames its partner keeps the entry. Any other new name gives an unsaved Partner, or None if
-    it does not look like a single organization. Also return None if the partner is undecided (未定), or if the record
-    keeps the name of an unlinked version that it replaces.
+    An amendment that keeps the name keeps the replaced version's link, which may be None. Otherwise a registered name
+    gives its entry, and a mere renaming keeps the old entry. Any other name gives an unsaved Partner, or None if it
+    does not look like a single organization. An undecided (未定) partner gives None.
     """
     if sheet.partner_is_open:
         return None

@@ -76,7 +76,8 @@ def record_partner_change(change: RecordVersion, write: WriteContext) -> None:
     """Copy an outside party's new name or address from an amended record (変更) to the partner register.
 
     That is done only if the privacy office chose it. If the office was not asked, as in a renewal that only a
-    department head approves, it is notified instead. Call this when the amendment takes effect.
+    department head approves, it is notified instead. Call this when the amendment is given its `valid_from`, even if
+    that day is still to come.
     """
     sheet = cast(Sheet, change)
     if (partner := _changed_partner(change)) is None or sheet.updates_partner is False:

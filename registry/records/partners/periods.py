@@ -29,8 +29,8 @@ _COLUMNS = (
 class CompanyPeriod:
     """The period during which one company was the other party to a record, such as an outsourcing's contractor.
 
-    `versions` are the record's successive versions in force in that period. `keys` has their primary keys and those of
-    the company's drafts and superseded versions.
+    `versions` are the record's successive versions in force in that period. `group_into_periods` fills `keys` with
+    their primary keys and those of the company's drafts and superseded versions.
     """
 
     versions: list[OutsourcingVersion]

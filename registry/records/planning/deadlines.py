@@ -117,7 +117,10 @@ def _by_consultation(meetings: Sequence[PlannedMeeting]) -> tuple[date | None, s
 
 
 def _by_report(meetings: Sequence[PlannedMeeting]) -> tuple[None, str]:
-    """Return no deadline and a note on reporting to the council, since a record takes effect without that report."""
+    """Return no deadline and a note on reporting to the council, since a record takes effect without that report.
+
+    The note is "" if there are no `meetings`.
+    """
     return (
         None,
         f"審議会に報告する場合も、報告を待たずに開始できます。{_last_meeting_text(meetings)}" if meetings else "",

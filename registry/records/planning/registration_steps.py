@@ -23,8 +23,9 @@ def registration_steps(
 ) -> list[Step]:
     """Return the steps on a proposal's page for registering or linking the business activities that its records name.
 
-    There is one per unlinked activity, or one per registered activity that it may be linked to. Once the proposal's new
-    activity is linked, return one completed step. `may` is the result of `open_actions`.
+    There is one per unlinked activity, or one per registered activity that it may be linked to. If none is unlinked,
+    return one completed step if a record is linked to the proposal's new activity, else []. `may` is the result of
+    `open_actions`.
     """
     if groups:
         return [step for group in groups for step in _steps(proposal, group, user, may)]

@@ -124,8 +124,8 @@ def names_of(partner: Partner) -> list[str]:
 def other_names(kind: RecordKind, records: Sequence[Any]) -> dict[int, dict[str, str]]:
     """Return a dict from record pk to the other names, earlier or later, of its activities and its partner.
 
-    Each value maps ACTIVITY_NAMES and PARTNER_NAMES to the names that the record does not show, one per line. It takes
-    at most two queries.
+    Each value maps ACTIVITY_NAMES, and PARTNER_NAMES if the kind has a partner, to the names that the record does not
+    show, one per line. It takes at most two queries.
     """
     fields = activity_link_fields(kind)
     keys = {getattr(record, f"{field}_id") for record in records for field in fields} - {None}
@@ -190,10 +190,10 @@ def records_with_partners(kind: RecordKind, partners: Collection[Partner]) -> Qu
 
 
 def records_moved_to_successors(partner: Partner) -> list[QuerySet[RecordVersion]]:
-    """Return the records that switched from `partner` to a company that succeeded it, one QuerySet per record type.
+    """Return the records that switched from `partner` to a company that succeeded it.
 
-    The record itself, or the version that it replaces, named `partner` before. Withdrawn and rejected versions and ends
-    (終了) are left out.
+    There is one QuerySet per record kind that has a partner. The record itself, or the version that it replaces, named
+    `partner` before. Withdrawn and rejected versions and ends (終了) are left out.
     """
     later, found = [one for one in with_successors(partner) if one != partner], []
     for kind in (one for one in KINDS.values() if one is not OUT_OF_PURPOSE):
@@ -207,9 +207,10 @@ def records_moved_to_successors(partner: Partner) -> list[QuerySet[RecordVersion
 
 
 def records_with_current_name(partner: Partner) -> list[QuerySet[RecordVersion]]:
-    """Return one QuerySet per kind of the records that show the partner's current name, in any spelling.
+    """Return the records that show the partner's current name, in any spelling.
 
-    Withdrawn and rejected versions and ends (終了) are left out.
+    There is one QuerySet per record kind that has a partner. Withdrawn and rejected versions and ends (終了) are left
+    out.
     """
     found = []
     for kind in (one for one in KINDS.values() if one is not OUT_OF_PURPOSE):

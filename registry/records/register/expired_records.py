@@ -22,8 +22,8 @@ class LapsedRecords(RecordRule):
     """A consistency rule that finds records that expired on March 31 with "will the work continue?" unanswered.
 
     That question disappears from the home page on April 1, just when a new clerk arrives. The rule applies from April
-    to June, and skips records that were filed anew, lasted at most 31 days, or have no activity in force. Contracts
-    have their own rules.
+    to June. It skips records that were filed anew or have no activity in force, and first versions that lasted at most
+    31 days. Contracts have their own rules.
     """
 
     label = "年度末で満了"

@@ -46,7 +46,8 @@ def outdated(sheets: Sequence[RecordVersion], day: date, moment: datetime = NOW)
     """Return, for each record, {field: new value} for the values that it copied from a source that has since changed.
 
     The sources are other registers and earlier versions. The records are all of one kind, and may be unsaved. One for
-    which `first_day` is None gets {}. Only data entered by `moment` counts. It takes at most five queries.
+    which `first_day` is None gets {}. Only data entered by `moment` counts. It takes at most five queries if the
+    records' proposals are loaded.
     """
     firsts = [first_day(sheet, day) for sheet in sheets]
     if not any(firsts):

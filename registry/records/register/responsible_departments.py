@@ -79,8 +79,8 @@ def _new_provider(record: RecordVersion, day: date) -> str | None:
 def _department_of_activity(link: str, owner: Coalesce | OuterRef, filer: F, day: date) -> Func:
     """Return an expression for the department that on `day` runs the activity (業務) in a record's field `link`.
 
-    If the department `owner` never ran that activity, the result is `filer`, the department that filed the record, or
-    its successor. For a future record, its first day is used instead of `day`.
+    If the department `owner` never ran that activity, the result is the fallback department `filer`, or its successor.
+    For a future record, the activity's version is that of the record's first day.
     """
     versions = ActivityVersion.objects.filter(
         Q(valid_from__lte=day) | Q(valid_from__lte=OuterRef("valid_from")),

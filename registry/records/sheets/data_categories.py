@@ -27,7 +27,7 @@ def items_of(record: Any) -> str:
 def suggestions(record: Any) -> dict[str, str]:
     """Return {field name: hint} for the record's sensitive data and My Number questions whose answer seems to be yes.
 
-    The hints come from the data that the record and its activity list. It takes one query, for the activity.
+    The hints come from the data that the record and its activity list. It takes at most one query, for the activity.
     """
     items, activity = items_of(record), _activity_of(record)
     found = {}

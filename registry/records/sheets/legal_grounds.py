@@ -97,9 +97,9 @@ _ENOUGH_ABROAD = {
 
 
 def families_of_kind(record: Any) -> list[GroundFamily]:
-    """Return every group of legal grounds that a record of this kind can have, the ordinary one first.
+    """Return the groups of legal grounds for the record's kind: one per type of body, then that for My Number data.
 
-    Makes no query.
+    The ordinary one is first. `TO_THE_ASSEMBLY` and `BETWEEN_ORGANS` are not included. Makes no query.
     """
     code = kind_of(record).code
     return [*_BY_BODY[code].values(), number_family(record)]
@@ -113,8 +113,8 @@ def number_family(record: Any) -> GroundFamily:
 def families_by_body(record: Any) -> list[GroundFamily]:
     """Return the groups of legal grounds that apply to the type of body that holds the record's data.
 
-    For an out-of-purpose use, the holder is the providing department. A clinic that uses the data may also cite
-    法第18条.
+    For an out-of-purpose use, the holder is the providing department. A clinic that uses an ordinary organ's data may
+    also cite 法第18条.
     """
     by_body, own = _BY_BODY[kind_of(record).code], record.proposal.department
     provider = getattr(record, "providing_department", None) or own

@@ -37,9 +37,9 @@ class Command(ProjectCommand):
         parser.add_argument("--format", choices=["text", "json"], default="text", help="出力形式（初期値: text）")
 
     def handle(self, *args: Any, **options: Any) -> None:
-        """Print the redaction suggestions as text or JSON, with one entry for each line that a suggestion covers.
+        """Print the redaction suggestions as text or JSON, with one entry for each box of a suggestion.
 
-        Boxes are in points from the top left.
+        The JSON gives the boxes in points from the top left.
         """
         paths: list[Path] = list(dict.fromkeys(options["files"]))
         if len({path.name for path in paths}) < len(paths):

@@ -91,7 +91,7 @@ def build(kind: RecordKind, values: Mapping[str, Any], *, token: uuid.UUID, toda
 
 
 def assign(record: Any, values: Mapping[str, Any]) -> None:
-    """Set `values`, and the fields derived from them, on a migrated record and its proposal. Runs no query."""
+    """Set `values`, and the fields derived from them, on a migrated record and its proposal. Saves nothing."""
     rest, proposal, kind = dict(values), record.proposal, kind_of(record)
     if business := rest.pop("business", None):
         record.activity_id = business.activity_id
@@ -193,7 +193,7 @@ def save_records(
 ) -> None:
     """Save valid migrated records of one kind, both new and stored, and create the new partners that they name.
 
-    The caller must check the permission. The number of queries grows with batches, not with records.
+    The caller must check the permission. The records are written in batches, not one by one.
     """
     if not records:
         return
@@ -250,7 +250,7 @@ def _link_criteria(records: Sequence[Any], kind: RecordKind) -> None:
 def migrate_record(*, kind: RecordKind, values: Mapping[str, Any], actor: Actor) -> Any:
     """Validate and save one record from the former register.
 
-    Raises DomainError, and ValidationError keyed by the names in `values`.
+    Raises DomainError, and ValidationError with its messages by field.
     """
     rules.require_action(actor, ACTION)
     today = timezone.localdate()

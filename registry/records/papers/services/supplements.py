@@ -70,7 +70,8 @@ def supplement_paper(proposal: Proposal, *, layout: SheetLayout, actor: Actor, c
 def submit_papers(proposal: Proposal, *, actor: Actor) -> Proposal:
     """Submit the proposal's supplementary papers, close the paper request and notify the secretariat.
 
-    Raises DomainError if there is no such paper or one is unfinished.
+    If nobody has that role, the privacy office is notified. Raises DomainError if there is no such paper or one is
+    unfinished.
     """
     proposal, today = lock_and_authorize(proposal, actor, "submit_papers"), timezone.localdate()
     papers = list(proposal.papers.in_use().filter(is_supplement=True))

@@ -56,7 +56,8 @@ def follow_transfer(
 def follow_split(activity: int, heirs: Mapping[int, int], write: WriteContext, **kwargs: object) -> None:
     """Handle `activity_split`: assign the activity's proposals and records to the split department's successor.
 
-    The activity's lines in an open renewal batch (年度更新) move to a batch of that successor with the same status.
+    The activity's answered lines in an open renewal batch (年度更新) move to a batch of that successor with the same
+    status.
     """
     list(_store_responsible_departments(activity, heirs, write))
     batches = RenewalBatch.objects.filter(status__in=OPEN)

@@ -113,8 +113,8 @@ def _abolition_undo_effects(last: ActivityVersion) -> Iterator[Effect]:
 def _bulk_ends(last: Any) -> list[Proposal]:
     """Return the proposals that were created in bulk to end an abolished (廃止) activity's records.
 
-    `last` is the activity's last version. Proposals that had already ended their records before the abolition was
-    entered are left out, as are withdrawn, rejected and cancelled ones.
+    `last` is the activity's last version. Withdrawn, rejected and cancelled ends are ignored. So is a decided end that
+    was drafted before the day the abolition was entered, if it ends its record earlier than the activity.
     """
     entered = last.history.filter(action="abolish_activity").order_by("history_id").last()
     since = timezone.localdate(entered.history_date) if entered else date.max

@@ -12,7 +12,8 @@ from registry.records.states import Status
 def note_consultation(proposal: Proposal, *, day: date, number: int, actor: Actor) -> None:
     """Write the meeting date and consultation number (諮問番号) on the proposal's records reported to the council.
 
-    Records that have a number keep it. Called when the result of the council's agenda item is recorded.
+    Records that have a number keep it. Called when the council's decision on one specific question about the proposal
+    is recorded.
     """
     for record in proposal.records():
         _, number_field = bracket_of(record)

@@ -30,9 +30,9 @@ def update_suggested_title(
 
 
 def has_original_custom_title(proposal: Proposal) -> bool:
-    """Return whether the proposal's title was entered by a user at creation and has never changed.
+    """Return whether the proposal's title has never changed and lacks the form of a suggested title.
 
-    Such a title is also its contract's first subject (件名), but is not updated when that subject changes.
+    Such a title is taken to be a user's own, so it does not follow the subject (件名) of a new contract.
     """
     return not is_suggested_title(proposal.title) and not proposal.history.exclude(title=proposal.title).exists()
 

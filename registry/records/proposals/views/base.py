@@ -76,9 +76,10 @@ class DraftFormView(ServiceFormView):
         return self.object.proposal  # type: ignore[no-any-return]
 
     def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
-        """Dispatch the request, answering a POST that is no longer permitted with a 409 page that shows the input.
+        """Dispatch the request, answering a POST that is not permitted on this object with a 409 page that shows the
+        input.
 
-        Anyone who could not have opened the form still gets 403.
+        A refused GET still gets 403, as does a user whose roles lack the action altogether.
         """
         try:
             return super().dispatch(request, *args, **kwargs)

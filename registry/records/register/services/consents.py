@@ -27,7 +27,7 @@ _GONE = (Status.WITHDRAWN, Status.REJECTED)
 
 
 class WrongLastDay(DomainError):
-    """Raised when the last day given for a consent withdrawal lies outside the period of the use."""
+    """Raised when the last day given for a consent withdrawal is too early, or would not shorten the use."""
 
 
 def may_be_withdrawn(use: Use, today: date) -> bool:

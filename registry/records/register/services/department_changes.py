@@ -32,7 +32,7 @@ _FIELDS = {"department_name", "responsible", "providing_department_name"}
 def follow_move(
     write: WriteContext, activity: int | None = None, entered_at: datetime | None = None, **kwargs: object
 ) -> None:
-    """Rewrite the department names on records not yet in force, after work has moved between departments.
+    """Rewrite the department names on records that begin after today, after work has moved between departments.
 
     Receives the `work_moved` signal. Each department whose records change is notified once.
     """

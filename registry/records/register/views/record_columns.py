@@ -222,7 +222,7 @@ FIELDS = {
 
 
 def notes_column(notes: Callable[[Any], list[str]]) -> Column:
-    """Return the notes column (注意事項), which shows each text from `notes(row)` on its own line.
+    """Return the notes column (注意事項), which shows the texts from `notes(row)`. An export joins them with spaces.
 
     It is a separate column so that the other cells of an export keep the values of earlier releases.
     """

@@ -20,9 +20,10 @@ from registry.records.states import Status
 
 
 def possible_undo_actions(record: Any) -> tuple[str, ...]:
-    """Return the names of the actions that a record's (記録票) state allows for undoing a step or withdrawing consent.
+    """Return the names of the actions for undoing a step or withdrawing consent that may apply to a record (記録票).
 
-    The consent is the providing department's, to an out-of-purpose use. Only these actions need a permission check.
+    The consent is the providing department's, to an out-of-purpose use. Only these actions need a permission check;
+    `available_undo_actions` narrows them further.
     """
     is_use = kind_of(record) is OUT_OF_PURPOSE
     possible = {

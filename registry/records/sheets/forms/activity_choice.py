@@ -38,7 +38,7 @@ def _choices(record: RecordVersion) -> list[tuple[str, str]]:
 
 
 def _offered(record: RecordVersion) -> list[ActivityVersion]:
-    """Return the activities that can be chosen for the record: its department's, and the one it already has.
+    """Return the activities that can be chosen for the record: its department's current and coming ones, and its own.
 
     The record's own activity is listed even if it has ended or moved to another department.
     """
@@ -59,7 +59,10 @@ def _label(version: ActivityVersion) -> str:
 
 
 def activity_values(record: RecordVersion, choice: str, typed_name: str) -> dict[str, object]:
-    """Return the record's activity link, number and name for a validated `choice`. A blank choice keeps the link."""
+    """Return the record's activity link and name for a validated `choice`, and the number if that needs setting.
+
+    A blank choice keeps the link.
+    """
     if choice in ("", UNREGISTERED):
         if choice == "" and record.activity_id:
             typed_name = typed_name or record.activity_name

@@ -4,15 +4,17 @@ import re
 from collections.abc import Sequence
 
 from incidents.cases.figure_type import Figure
-from incidents.models import Certainty
-from incidents.models.quantities import PERSONS, in_words
+from incidents.models import Certainty, Quantity
+from incidents.models.quantities import PERSONS, in_words, split_breakdown
 from nerima_core.common.values import Read, join_unused
 
 # The lookbehind spares ordinary words that end in 計, such as 会計 and 時計.
 TOTAL_WORD = r"(?:総?合計|[総累]計|(?<![会設時家統推生集主温小])計|総人?数|全体|全部|(?:合|併|あ)わ?せて)"
-_TOTAL = re.compile(rf"[の=→]?(?:{TOTAL_WORD}|全)(?:人数|件数)?[では:=(]*")
+_TOTAL = re.compile(rf"[の=→【〔<\[]?(?:{TOTAL_WORD}|全)(?:人数|件数)?[では:=(】〕>\]]*")
 _NAMED_TOTAL = re.compile(rf".*(?:{TOTAL_WORD}|小計)[では:=(]*")
 _PART_OF_PREVIOUS = "うち"
+_HINT_OF_TOTAL = re.compile("[総全計合]|対象|該当|被害|以上|トータル")
+_OVERLAPPING = re.compile("実人?[数員]|(?:その)?(?:うち.*|内)")
 
 
 def is_total(figure: Figure) -> bool:
@@ -43,6 +45,23 @@ def resolve_totals(figures: Sequence[Figure]) -> Read[list[Figure]]:
     unused = [figure for figure in found if figure.is_breakdown and figure.unit != PERSONS]
     kept = [_without_label(figure) for figure in found if figure not in unused]
     return Read(kept, join_unused(*map(in_words, unused)))
+
+
+def doubtful_addend(figures: Sequence[Figure]) -> tuple[Figure, bool] | None:
+    """Return a count of persons that is added to the others though it may be their total or a part, or None.
+
+    The flag is true if its label suggests so too (総勢, 内), and false if it only equals the sum of the others.
+    """
+    rows = [Quantity(**figure._asdict()) for figure in figures]
+    wholes, _ = split_breakdown(rows)
+    added = [figure for figure, row in zip(figures, rows, strict=True) if row in wholes and row.counts_persons]
+    for place, figure in enumerate(added):
+        others = added[:place] + added[place + 1 :]
+        if others and _OVERLAPPING.fullmatch(figure.of_what):
+            return figure, True
+        if figure.value and is_sum(figure, others):
+            return figure, bool(_HINT_OF_TOTAL.search(figure.of_what))
+    return None
 
 
 def _without_label(figure: Figure) -> Figure:

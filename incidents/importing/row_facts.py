@@ -10,7 +10,7 @@ from dataclasses import dataclass, field, replace
 from incidents import occurrence
 from incidents.cases import figures, responsible_parties
 from incidents.cases.figure_type import Figure
-from incidents.cases.totals import resolve_totals
+from incidents.cases.totals import doubtful_addend, resolve_totals
 from incidents.models import ActorKind
 from incidents.models.quantities import PERSONS
 from incidents.publication import told
@@ -161,7 +161,8 @@ def _merged(
 ) -> list[Figure]:
     """Merge the figures from the description (内容) and the count columns, without duplicates.
 
-    "Unknown" (不明) in a column does not override a figure in the description. Conflicts are added to `row` as errors.
+    "Unknown" (不明) in a column does not override a figure in the description. Conflicts are added to `row` as errors,
+    and a count that may be a total or a part of another as a remark.
     """
     found = list(in_text)
     for heading, own in counts.items():
@@ -184,6 +185,11 @@ def _merged(
         if one.unit not in figures.UNITS
     ]
     heading = next((heading for heading in COUNTS if heading in cells), "")
+    if doubtful := doubtful_addend(found):
+        figure, is_likely = doubtful
+        advice = "合計であれば「計」、内数であれば「うち」と記載してください。"
+        words = f"「{figures.words(figure)}」は、ほかの人数に加えます。{advice}"
+        row.remarks.append(Remark([TOLD, *counts][-1], words, is_guess=is_likely))
     if not found and heading and not row.faults:
         found = [figures.unknown(COUNTS[heading] or "件")]
         row.remarks.append(Remark(heading, f"数がないため、「{figures.words(found[0])}」とします。"))

@@ -29,6 +29,7 @@ def persons(found):
         "児童30名、保護者25名（55名）",
         "30名、25名、計55名",
         "計55名、児童30名",
+        "【合計】55名、児童30名、保護者25名",
         "総数55名（児童30名、保護者25名）",
         "対象者合計55名（児童30名）",
         "対象者55名（児童30名、保護者25名）",
@@ -95,3 +96,24 @@ def test_a_total_and_its_parts_may_be_in_different_columns(bracket, cell):
 )
 def test_a_total_that_contradicts_its_parts_is_refused(cells):
     assert "合計と内訳が合いません" in str(row_facts.read(ROW | cells).faults["人数"])
+
+
+@pytest.mark.parametrize(
+    ("cell", "guesses"),
+    [
+        ("児童30名、保護者25名、総勢55名", [True]),
+        ("児童30名、保護者25名、全員で55名", [True]),
+        ("児童30名、保護者25名、以上55名", [True]),
+        ("対象者55名、児童30名、保護者25名", [True]),
+        ("児童30名、保護者25名、実人数50名", [True]),
+        ("55名、内3名", [True]),
+        ("55名、そのうち児童30名", [True]),
+        ("本人1名、配偶者1名、子2名", [False]),
+        ("対象者650名、送付先18名", []),
+        ("55名、児童30名、保護者25名", []),
+        ("55名、うち児童30名", []),
+        ("外科3名、内科2名", []),
+    ],
+)
+def test_an_added_count_that_may_be_a_total_or_a_part_is_asked_about_or_noted(cell, guesses):
+    assert [remark.is_guess for remark in row_facts.read(ROW | {"人数": cell}).remarks] == guesses

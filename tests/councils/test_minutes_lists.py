@@ -63,8 +63,9 @@ def test_a_name_that_resembles_such_a_word_is_kept_and_not_asked_about():
 
 @pytest.mark.parametrize(
     "odd",
-    ["例示と試験委員", "例示委員は遅参", "例示委員代理", "顧問 例示", "例示ら", "公募 例示委員", "例示委員は欠席"],
-)
+    ["例示と試験委員", "例示委員は遅参", "例示委員代理", "顧問 例示", "例示ら", "公募 例示委員", "例示委員は欠席",
+     "傍聴者なし", "別紙のとおり", "別添名簿参照", "同 例示次郎"],
+)  # fmt: skip
 def test_a_doubtful_new_name_is_asked_about(odd):
     assert questions(parse(minutes(present=f"見本会長、架空委員、{odd}")))
 
@@ -117,3 +118,14 @@ def test_a_bullet_is_no_part_of_an_items_title(bullet, numbers):
     agenda = "\n".join(bullet + number + title for number, title in zip(numbers, titles, strict=True))
     read = parse(minutes(agenda=agenda))
     assert ([item.title for item in read.items], questions(read)) == (titles, [])
+
+
+@pytest.mark.parametrize("start", ["→ (1)", "★(1)", "☐ ① ", "1. (1)", "1-1 ", "(一)", "a. ", "▷"])
+def test_an_unknown_bullet_or_number_in_an_items_title_is_asked_about(start):
+    line = f"{start}見本の事務について"
+    assert questions(parse(minutes(agenda=line))) == [line]
+
+
+@pytest.mark.parametrize("title", ["(仮称)見本館について", "「見本」について", "3歳児健診について", "e-Taxについて"])
+def test_a_title_that_begins_with_a_bracket_or_a_figure_is_not_asked_about(title):
+    assert questions(parse(minutes(agenda=f"(1) {title}"))) == []

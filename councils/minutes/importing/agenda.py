@@ -45,6 +45,10 @@ _ANY_PRESENTER = re.compile(r"（([^（）]+)）\s*[―ー─－-]{2,}\s*$")
 _HANDOUT = re.compile(rf"[【（(]?資料\s*({_NUMBER})[】）)]?\s*[：:]?\s*(.*)")
 _ABOUT = re.compile(r"(?:について|の件|に関すること)。?(?:[（(【][^（(【]*[）)】])*$")
 _SET_OFF = re.compile(r"([～〜~―—─－-])[^。]*\w[^。]*\1|[（(][^（()）]+について[）)]")
+# A symbol or a list number that `_MARKER` does not know, left at the start of a title.
+_OTHER_MARKER = re.compile(
+    r"[←-⇿①-⒛■-➿\ue000-\uf8ff]|[（(](?:\d{1,2}|[一二三四五六七八九十a-zａ-ｚ])[）)]|\d{1,2}[-－]\d{1,2}\s|[a-zａ-ｚ][.．)）]\s"
+)
 _SIMILAR = 0.7  # The minimum similarity for two titles with the same number to count as one item.
 
 
@@ -325,8 +329,12 @@ def is_presenter_or_papers(line: str) -> bool:
 def _add_to_block(item: ParsedAgendaItem, text: str, blocks: list[Block], doubts: list[ImportIssue]) -> None:
     """Append the item to the current agenda block, starting a new block if its kind differs.
 
-    An item's own text can mark it as a consultation (諮問) or a report (報告).
+    An item's own text can mark it as a consultation (諮問) or a report (報告). A title that still begins with a
+    symbol or a list number adds a question to `doubts`.
     """
+    if _OTHER_MARKER.match(item.title):
+        question = "件名の先頭に、記号か番号があります。件名の一部でなければ、修正してください。"
+        doubts.append(ImportIssue(item.line, text, question, Severity.RISKY))
     is_report = _REPORT.match(text) or re.search(r"^報告第|[（(]報告[）)]$", item.title)
     kind = BlockKind.CONSULTATION if item.consultation else BlockKind.REPORT if is_report else None
     if kind and (not blocks or blocks[-1].kind != kind):

@@ -47,7 +47,7 @@ _OF_A_TITLE = re.compile(r"[：:。]|\d[年月頁/／]|組織図|機構図|一�
 # Matches a heading above a group of units. It is set off by a symbol, or consists only of generic words for units
 # (出先機関, 公の施設).
 _GROUP_TITLE = re.compile(
-    r"[【〔［＜<《■□●○◆◇◎▼※].*|[（(][^（()）]*[)）]|.*(?:機関|組織|体制|[構織統]図)等?"
+    r"[^\w（(「『].*|[（(][^（()）]*[)）]|.*(?:機関|組織|体制|[構織統]図)等?"
     r"|(?:行政|組織|機構|機関|出先|本庁舎?|[附付]属|地方|教育(?!委員)|関係|その他|公共?|施設|部局|部門|[区市町村]長|知事"
     r"|委員会?|[の各等・\d\s.．]|および|及び){1,8}"
 )

@@ -3,7 +3,7 @@
 import pytest
 
 from incidents.models import Incident
-from nerima_core.common.values.names import read_party
+from nerima_core.common.values.names import party_name_warning, read_party
 from registry.activities.models import ActivityVersion
 from tests.exchange.test_charts_and_rosters import mayor, paths, run  # noqa: F401
 from tests.incidents.factories import reported
@@ -21,6 +21,20 @@ def test_a_label_is_no_part_of_a_partners_name(text):
 @pytest.mark.parametrize("text", ["名称研究所", "名称：", "見本 名称 研究会", "（株）見本"])
 def test_a_name_without_a_label_stays_whole(text):
     assert read_party(text).value.name == text
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["正式名称：見本町内会", "屋号:見本商店", "名称＝見本町内会", "受託業者　見本印刷", "1 名称 見本町内会",
+     "・名称：見本町内会", "＜名称＞見本町内会", "【契約相手方】見本印刷", "見本印刷株式会社 御中"],
+)  # fmt: skip
+def test_an_unknown_label_in_a_partners_name_is_asked_about(text):
+    assert "名称以外の語" in party_name_warning(text)
+
+
+@pytest.mark.parametrize("text", ["名称：見本町内会", "Re:Mihon株式会社", "（株）見本", "見本事業者協会 東京支部"])
+def test_a_name_that_is_understood_is_not_asked_about(text):
+    assert party_name_warning(text) == ""
 
 
 @pytest.mark.django_db
@@ -57,11 +71,23 @@ def test_a_telephone_number_is_no_department_of_an_incident(run, section):  # no
 
 
 @pytest.mark.django_db
-@pytest.mark.parametrize("line", [",行政機構", ",出先機関", ",本庁", ",公の施設", ",行政委員会等", "市長部局,"])
+@pytest.mark.parametrize(
+    "line",
+    [",行政機構", ",出先機関", ",本庁", ",公の施設", ",行政委員会等", "市長部局,", ",★ 公の施設", ",[本庁]",
+     ",～出先機関～", ",― 本庁 ―", ",〈本庁〉"],
+)  # fmt: skip
 def test_a_title_among_the_units_of_a_chart_is_asked_about(run, mayor, line):  # noqa: F811
     report = run("departments", f"部,課\n総務部,総務課\n{line}\n,人事課\n")
     assert ["組織の名称ですか" in question["message"] for question in report["questions"]] == [True]
     assert paths() == set()
+
+
+@pytest.mark.django_db
+@pytest.mark.parametrize("line", [",【本庁】", "【本庁】,", ",■ 公の施設", "■ 公の施設,"])
+def test_a_marked_title_in_a_chart_is_left_out_with_a_note(run, mayor, line):  # noqa: F811
+    report = run("departments", f"部,課\n総務部,総務課\n{line}\n,人事課\n")
+    assert paths() == {"市長/総務部/総務課", "市長/総務部/人事課"}
+    assert f"取り込みません（表題・注記）：{line.strip(',')}" in [note["message"] for note in report["notes"]]
 
 
 @pytest.mark.django_db

@@ -48,6 +48,10 @@ _OTHER = re.compile(
 # where the name ends.
 _TOUCHING_TITLE = re.compile(rf"(?<=\S)(?<![副務表])(?=(?:{_OFFICERS}|(?<=[会社])会長)\s+\S)")
 _TITLE_WITHIN = re.compile(r"(?:長|知事|代表者?)\s+\S")
+# What is left of a label that `_LABEL` does not know (屋号：, ＜名称＞), or a form of address.
+_OTHER_WORDS = re.compile(
+    r"[一-鿿ぁ-ん]\s*[:：=＝]\s*\S|\A[\W\d]*\w{0,4}(?:名称|社名|業者名?|相手方)[\s\]］＞>》】〕)）]+\S|御中\Z"
+)
 _LEGAL_FORM = re.compile(r"(?:株式|有限|合同|合資|合名)会社|(?:[一-鿿]{0,8}|NPO|ＮＰＯ)法人")
 _BRACKETED = re.compile(r"[（(]([^（()）]{5,})[)）]")
 _BUILDING = re.compile(r"ビル|タワー|会館|ハイツ|マンション|コーポ|\d\s*(?:階|[FＦ]|号[室館棟]?)?\Z|\A\d")
@@ -95,6 +99,8 @@ def party_name_warning(text: str) -> str:
         return f"「{name}」：住所の後にも記載があり、名称の一部か、別の相手方かを判断できません。"
     if any(map(_TITLE_WITHIN.search, lines)):
         return f"「{name}」：名称に、代表者の役職や氏名が含まれていると思われます。"
+    if _OTHER_WORDS.search(name):
+        return f"「{name}」：項目名など、名称以外の語が含まれていると思われます。"
     return ""
 
 

@@ -35,6 +35,7 @@ REFUSED = [
     ("平成25年1月17日（火）", DateTextError, "平成25年1月17日は木曜日です（火曜日と書かれています）。"),
     ("令和4年6月（水）", UnreadableError, "曜日は、日まで入力した日付にのみ付けてください。"),
     ("8月", YearMissingError, "「8月」には年がありません。"),
+    ("8月上旬", YearMissingError, "「8月上旬」には年がありません。"),
     ("12月3日（金）", YearMissingError, "「12月3日」には年がありません。"),
     ("18日", YearMissingError, "「18日」には年がありません。"),
     ("4.6", AmbiguousError, "「R4.6」または「4月6日」と入力してください。"),

@@ -64,7 +64,8 @@ def _western_year(parts: Parts, after: date | None) -> int:
     if parts.western is not None:
         return parts.western
     if after is None:
-        written = (f"{parts.month}月" if parts.month else "") + (parts.part or f"{parts.day}日" if parts.day else "")
+        day = f"{parts.day}日" if parts.day else ""
+        written = (f"{parts.month}月" if parts.month else "") + (parts.part or day)
         raise YearMissingError(
             f"「{written}」には年がありません。{_example(parts, written)} のように、年から入力してください。"
         )

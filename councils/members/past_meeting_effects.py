@@ -1,4 +1,4 @@
-"""Finds how editing a body, its rule, a term, a member or an appointment would change closed meetings."""
+"""Finds how editing a council, its rule, a term, a member or an appointment would change finished meetings."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -18,15 +18,16 @@ _NAMED = 5  # The maximum number of meetings named in one message.
 
 
 def effects_on_closed_meetings(stored: Model | None, row: Model) -> list[str]:
-    """Return descriptions of the closed meetings that saving the council master-data row `row` would change.
+    """Describe the finished council meetings whose record would change if the master-data row `row` were saved.
 
-    If there are none, falls back to the default `Effects` callback, `on_referring_rows`.
+    If there are none, return the counts of the rows that refer to it, or `[]` if it is new or its meaning is unchanged.
+    `stored` is the row before the edit.
     """
     return ClosedMeetings().changes_by([row]) or on_referring_rows(stored, row)
 
 
 class ClosedMeetings:
-    """Compares closed meetings before and after edits to master data, loading them once for all comparisons."""
+    """Compares finished council meetings before and after edits to master data, loading them only once."""
 
     @cached_property
     def _meetings(self) -> list[Meeting]:
@@ -38,7 +39,7 @@ class ClosedMeetings:
         return [row for model in (Body, BodyRule, Term, Member, Appointment) for row in model._default_manager.all()]
 
     def changes_by(self, edited: Iterable[Model]) -> list[str]:
-        """Describe the closed meetings whose record would change if `edited` were saved, newest first.
+        """Describe the finished council meetings whose record would change if `edited` were saved, newest first.
 
         Meetings after the first `_NAMED` are only counted, in a last entry. Call this before saving the rows.
         """

@@ -54,9 +54,9 @@ _IN_MEETINGS = ("name", "starts_on", "ends_on")
 
 
 class MemberResource(RegisterResource):
-    """The import and export resource for the member roster (委員名簿).
+    """The import and export resource for the roster of council members (委員名簿), with a row per appointment.
 
-    An import creates any term or category that is not registered yet, and reports it in a remark.
+    An import creates any term of office or member category that is not registered yet, and reports it in a remark.
     """
 
     id = Column("id", ID, note="委嘱の、このシステムの番号。新しい委嘱は空欄")
@@ -117,9 +117,10 @@ class MemberResource(RegisterResource):
         self.taken: dict[int, int] = {}  # appointment id → the line that refers to it
 
     def find(self, draft: Draft, row: Any) -> Faults:
-        """Match the imported row to an existing appointment, set it on `draft`, and return any errors.
+        """Match an imported roster row to a council member's existing appointment, set it on `draft`, and return
+        errors.
 
-        Matches by id (管理番号) if given, otherwise by body, name and term or period.
+        Matches by id (管理番号) if given, otherwise by council, name and term of office or period.
         """
         self.row = row
         seat = None
@@ -140,9 +141,9 @@ class MemberResource(RegisterResource):
         return {"": [f"{other}行目と同じ委嘱です。"]} if other != draft.line else {}
 
     def _cells(self, row: Any) -> dict[str, Any] | None:
-        """Return the row's cleaned values for matching, or None if a cell is invalid.
+        """Return an imported roster row's cleaned values for finding its appointment, or None if a cell is invalid.
 
-        The error is reported later, when the row is read into its draft.
+        The error is reported later, when the row is validated.
         """
         trial = Draft(0)
         present = [column for column in self.columns if row.get(column.label) is not None]
@@ -288,7 +289,7 @@ class MemberResource(RegisterResource):
         }
 
     def _roster_row(self, draft: Draft) -> RosterRow:
-        """Build the appointment and related objects that importing the draft would save, without saving them."""
+        """Build the council member's appointment and related objects for one imported row, without saving them."""
         seat = copy(draft.standing) if draft.standing else Appointment()
         seat.member, seat.term = self._member(draft), self._term(draft)
         category = self._category(draft)
@@ -334,7 +335,9 @@ class MemberResource(RegisterResource):
         return found
 
     def check_together(self) -> None:
-        """Add errors to the drafts that would leave a roster with indistinguishable names or an office held twice."""
+        """Add errors to imported rows that would give a council indistinguishable member names or an
+        office held twice.
+        """
         written = {row.seat.pk for row in self.rows.values()}
         namesakes: dict[tuple[int, str], list[Appointment]] = defaultdict(list)
         officers: dict[int, list[tuple[Appointment, OfficeHolding]]] = defaultdict(list)
@@ -356,7 +359,9 @@ class MemberResource(RegisterResource):
                 enter(row.seat, row.offices)
 
     def twins_asked(self) -> plausibility_questions.Asked:
-        """Yield questions about names and categories that nearly match existing ones, including past members' names."""
+        """Yield warnings for imported member names and categories that nearly match existing ones, past
+        members' too.
+        """
         known = [(pk, _state(seat, {})["name"]) for pk, seats in self.by_body.items() for seat in seats]
         yield from plausibility_questions.near_duplicate_questions_by_owner(
             "body", self.drafts, self.fields["name"], known, name_key

@@ -36,9 +36,11 @@ class Holding(NamedTuple):
 
 
 class PrintedName(NamedTuple):
-    """The parts of a printed member name such as 「◎中村（三）」.
+    """The parts of a council member's name as printed in a roster, such as 「◎中村（三）」.
 
-    `name` has one full-width space between the surname and the given name.
+    `mark` is the leading symbol for a chair or vice-chair, `distinction` the bracketed text that tells namesakes apart,
+    and `post` a title such as 会長. Gaps in `name` are normalized to a full-width space, or closed where they only
+    spread the letters out. No gap is added to a name that has none.
     """
 
     mark: str
@@ -48,7 +50,7 @@ class PrintedName(NamedTuple):
 
 
 def read_name(value: Any) -> PrintedName:
-    """Split a roster's name cell into its mark, name, namesake distinction and title."""
+    """Split a council roster's name cell into its leading symbol (◎), name, suffix for namesakes and title."""
     text = plain(value)
     post = _POSTED.search(text)
     found = _NAME.fullmatch(_POSTED.sub("", text, count=1))

@@ -16,9 +16,9 @@ _QUARTER = timedelta(days=90)
 
 @register
 class EndingTerms(TaskSource):
-    """To-dos for bodies whose latest term of office ends within 90 days before or after today.
+    """To-dos to register a council's next term of office, from 90 days before its latest term ends to 90 days after.
 
-    The to-do then lapses, because the body may have been dissolved.
+    After that the to-do is dropped, because the council may have been dissolved.
     """
 
     code = "ending_terms"

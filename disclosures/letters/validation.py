@@ -108,10 +108,10 @@ def _blanks_in_case(letter: Letter, words: Words) -> Iterator[Blocker]:
 
 
 def _unchecked_titles(letter: Letter, words: Words) -> Iterator[Blocker]:
-    """Yield a Blocker if a partial-disclosure notice after an appeal ruling would reveal unchecked document titles.
+    """Yield a Blocker if a partial-disclosure notice after an appeal ruling has unchecked document titles.
 
-    A title may itself contain withheld information. Staff confirm those that no letter has revealed yet when they enter
-    the new decision.
+    A title may itself contain withheld information. Those that the overturned decision did not print are unchecked
+    until staff enter the new decision. Titles printed in other letters are not considered.
     """
     appeal = letter.appeal
     if appeal is None or appeal.new_kind or code_of(letter) != decision_code(OutcomeKind.PARTIAL):

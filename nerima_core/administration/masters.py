@@ -29,7 +29,10 @@ def _save_ward(ward: Ward, values: Mapping[str, Any], actor: User, reason: str) 
 
 
 def _save_layout(layout: SheetLayout, values: Mapping[str, Any], actor: User, reason: str) -> None:
-    """Save the layout with a new revision time. Documents that were already issued keep their version of it."""
+    """Save a printed form's layout with a new revision time. Documents already issued keep their version of it.
+
+    `values` is ignored, so the edits must already be set on `layout`.
+    """
     layout.revised_at = timezone.now()
     layout.save_as(actor, action="edit_reference", reason=reason)
 

@@ -14,7 +14,9 @@ _RULE = ("session_restart", "consultation_restart", "quorum", "basis")
 
 
 class BodyForm(StepForm):
-    """A form for creating a council body with its rule and its current term."""
+    """A form for creating a council (審議体), with its rules for numbering and quorum and its current
+    term of office.
+    """
 
     name = forms.CharField(
         label="名称", max_length=120, help_text="条例や要綱のとおりに入力します。開催通知と会議要録に印刷されます。"
@@ -39,7 +41,9 @@ class BodyForm(StepForm):
     optional_notes = {"parent": "小委員会のときは必須", "term_number": "期ごとに数えるときは必須"}
 
     def clean(self) -> dict[str, Any]:
-        """Require a term number if numbering restarts with each term, or if term dates are given."""
+        """Require the number of the council's current term of office if its dates are given or numbering
+        is per term.
+        """
         super().clean()
         given = self.cleaned_data
         by_term = Restart.TERM in (given.get("session_restart"), given.get("consultation_restart"))

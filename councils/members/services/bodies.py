@@ -31,9 +31,9 @@ def create_body(
     ends_on: date | None = None,
     omits_letters: bool = False,
 ) -> Body:
-    """Create a council body with its rule, its default result phrases and, if given, its current term.
+    """Create a council (審議体) with its rules of procedure and default wordings for the results of agenda items.
 
-    Raises ValidationError.
+    With `term_number`, also create its current term of office. Raises ValidationError.
     """
     rules.require_action(actor, "create_body")
     others = list(Body.objects.all())
@@ -56,9 +56,9 @@ def create_body(
 
 
 def follow_renaming(sender: Any, renaming: Renaming, **kwargs: Any) -> None:
-    """Update the bodies' names and secretariat names after the municipality or its privacy office is renamed.
+    """Update the names of councils and their secretariats after the municipality or its privacy office is renamed.
 
-    A body is left unchanged if a new name is taken or too long. Receives the `ward_renamed` signal.
+    A council is left unchanged if a new name is taken or too long. Receives the `ward_renamed` signal.
     """
     before, after = renaming.before, renaming.after
     for body in Body.objects.all():

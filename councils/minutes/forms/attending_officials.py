@@ -42,9 +42,10 @@ class SpeakerFieldsForm(ProjectForm):
     def add_attendee_suggestions(
         self, meeting: Meeting, items: Sequence[AgendaItem], named: Sequence[str], *, speakers: Sequence[str] = ()
     ) -> None:
-        """Add checkboxes that suggest attendees, omitting the titles already in `named`.
+        """Add checkboxes that suggest job titles of officials attending a council meeting, except those in `named`.
 
-        The suggestions are the regular attendees, the items' department heads and explainers, and `speakers`.
+        The suggestions are the previous meeting's regular attendees, the heads of the departments that present the
+        agenda `items`, the officials who explain them, and `speakers`.
         """
         self.meeting = meeting
         self.heads = heads_of(items, meeting.held_on)
@@ -54,9 +55,9 @@ class SpeakerFieldsForm(ProjectForm):
         self.fields["attending"] = SuggestionsField("出席者の候補", self.offered)
 
     def add_explainers(self, items: Sequence[AgendaItem]) -> None:
-        """Add an explainer field and its suggestions for each agenda item. Call `add_attendee_suggestions` first.
+        """Add a field for who explains each agenda item at a council meeting (説明者), with suggested job titles.
 
-        Only the explainers that this user changes are saved.
+        Call `add_attendee_suggestions` first. Only the fields that this user changes are saved.
         """
         self.explained = items
         for item in items:
@@ -72,13 +73,14 @@ class SpeakerFieldsForm(ProjectForm):
             self.fields[f"explaining-{item.pk}"] = SuggestionsField(f"「{item}」の説明者の候補", heads)
 
     def explainer_fields(self, item: AgendaItem) -> dict[str, Any]:
-        """Return the context for `councils/_explainer.html`: the agenda item and its bound explainer fields."""
+        """Return the context for `councils/_explainer.html`: an agenda item and the fields for who explains it."""
         return {"item": item, "typed": self[f"explainer-{item.pk}"], "offers": self[f"explaining-{item.pk}"]}
 
     def clean_speakers(self, name: str) -> None:
-        """Merge the checked suggestions with the entered job titles, and set `self.explainers` and `self.titles`.
+        """Merge the ticked and the typed job titles of the officials at a council meeting.
 
-        `name` is the field that lists the municipality's attendees (区側).
+        Sets `self.titles`, the attendees (区側), which are typed in the field `name`, and `self.explainers`, who
+        explains each agenda item, by item id and only where that was edited.
         """
         given = self.cleaned_data
         self.explainers: dict[int, str] = {}
@@ -94,9 +96,9 @@ class SpeakerFieldsForm(ProjectForm):
             self.add_error(name, f"1つの職名は{_MAX_TITLE}字までです。職名の間は「、」で区切ってください。")
 
     def _count_as_present(self, name: str, explainers: Sequence[str]) -> None:
-        """Add the explainers to the municipality's attendees (区側), unless they are council members.
+        """Add those who explain an agenda item to the attending officials (区側), unless they are council members.
 
-        An explainer given by a member's name causes an error on the field `name`.
+        One who is given by a member's name causes an error on the field `name`.
         """
         check = SpeakerCheck(self.meeting)
         for title in explainers:
@@ -131,7 +133,7 @@ class WardSpeakersForm(SpeakerFieldsForm):
 
     @property
     def explainer_rows(self) -> list[dict[str, Any]]:
-        """The template context for each agenda item's explainer fields."""
+        """The template context for each agenda item's fields that say who explains it at the meeting."""
         return [self.explainer_fields(item) for item in self.explained]
 
     def clean(self) -> dict[str, Any]:
@@ -152,5 +154,7 @@ class WardSpeakersForm(SpeakerFieldsForm):
         self.cleaned_data["titles"] = "、".join([*kept, *added])
 
     def arguments(self) -> dict[str, Any]:
-        """Return the attending officials' job titles and the changed explainers (説明者), for `name_ward_speakers`."""
+        """Return the attending officials' job titles and the edits to who explains each agenda item
+        (説明者), to save.
+        """
         return {"titles": self.titles, "explainers": self.explainers}

@@ -35,7 +35,10 @@ _DIVIDE = (
 
 @dataclass(frozen=True)
 class UtteranceRow:
-    """An utterance with its bound fields in the minutes editor. `items` holds the options of its agenda item select."""
+    """One speaker's statement in a meeting's minutes, with its bound fields in the editor.
+
+    `items` holds the options of its agenda item select.
+    """
 
     number: int
     utterance: Utterance
@@ -45,9 +48,10 @@ class UtteranceRow:
 
 
 class MinutesEditorForm(SpeakerFieldsForm):
-    """A form for editing the header fields and utterances of minutes, and pasting a transcript.
+    """A form for editing the header and the speakers' statements in a meeting's minutes, and pasting a transcript.
 
-    Each row includes a digest of its displayed values, so only what this user changed is saved or can conflict.
+    The header and each statement carry a digest of their displayed values, so only what this user changed is saved or
+    can conflict.
     """
 
     transcript = textarea_field(
@@ -144,9 +148,10 @@ class MinutesEditorForm(SpeakerFieldsForm):
 
     @property
     def heading_fields(self) -> list[forms.BoundField]:
-        """The bound header fields in the editor's collapsed section.
+        """The bound fields of the minutes' header that the editor shows in its collapsed section.
 
-        The municipality's attendees (区側) and, while missing, the observers are shown outside that section.
+        Left out are the attending officials (区側), unless the meeting was held in writing, and the observers while
+        they are missing.
         """
         in_view = {"ward_side": not self.minutes.meeting.is_written, "observers": self.minutes.lacks_observers}
         return [self[name] for name in HEADINGS if not in_view.get(name)]
@@ -158,14 +163,16 @@ class MinutesEditorForm(SpeakerFieldsForm):
 
     @property
     def speakers(self) -> list[str]:
-        """The autocomplete suggestions for the speaker fields."""
+        """The autocomplete suggestions for who made a statement in the minutes."""
         return list(
             dict.fromkeys([*SPEAKERS, *titles_in(self.minutes.ward_side), *(row.speaker for row in self.utterances)])
         )
 
     def parts(self) -> list[dict[str, Any]]:
-        """Return template data for each section: its explainer fields, utterances on this page and field for new
-        speech.
+        """Return template data for each section of a meeting's minutes, such as the opening or an agenda item.
+
+        Each has the `rows` that edit its speakers' statements on this page. Where they apply, it also has a text `box`
+        for adding statements, and the `explainer` fields, which name the official who explained the agenda item.
         """
         numbers = {row.pk: number for number, row in enumerate(self.utterances, self.page.start_index())}
         explanations = {line.item: explanation_of(line) for line in self.lines}
@@ -252,9 +259,9 @@ class MinutesEditorForm(SpeakerFieldsForm):
         return read
 
     def _read_under(self, section: Section, check: SpeakerCheck) -> None:
-        """Parse the text pasted into a section of the minutes, and assign all its utterances to that section.
+        """Parse the text pasted into a section of a meeting's minutes, and put all its statements in that section.
 
-        Text under another item's title causes a warning, or an error if that item is closed to the public.
+        Text under another agenda item's title causes a warning, or an error if that item is closed to the public.
         """
         name = f"said-{section.key}"
         speeches = self._read(name, check).speeches

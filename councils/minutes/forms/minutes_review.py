@@ -25,10 +25,11 @@ def _line_number(label: str) -> forms.IntegerField:
 
 
 class ReviewForm(ProjectForm):
-    """A form that collects the user's corrections to a minutes file before it is imported.
+    """A form that collects the user's corrections to a file of meeting minutes before it is imported.
 
     `plan` is the preview of the import, and `original` is that preview without manually entered values. A submitted
-    value that differs from `plan` counts as a correction; an omitted field changes nothing.
+    value that differs from `plan` counts as a correction; an omitted field changes nothing. A line's role (`LineRole`)
+    says how the import treats it.
 
     `then` identifies the button: "accept:KEY" or "ROLE:KEY" answers one of the import's questions and identical ones,
     "line:N" and "edit:N" go to a line, "undo" and "reset" take answers back, and an empty value runs the import if the
@@ -77,9 +78,10 @@ class ReviewForm(ProjectForm):
 
     @property
     def values(self) -> list[tuple[forms.BoundField, str, str | None]]:
-        """For each importable value: its bound field, how it was interpreted, and the file's original value.
+        """For each header value of imported minutes, such as the date: (bound field, interpretation, value in the
+        file).
 
-        The original is None unless the user corrected the value.
+        The last is None unless the user corrected the value.
         """
         text, absent = self.plan.text, self.plan.findings.absent
         times = "〜".join(f"{at:%H:%M}" for at in (text.starts_at, text.ends_at) if at)
@@ -98,8 +100,9 @@ class ReviewForm(ProjectForm):
         return self[f"text-{self.edited}"] if self.edited in self.lines else None
 
     def clean(self) -> dict[str, Any]:
-        """Check that a chosen role has a line range with a non-blank line, and that a range with a last line has a
-        role.
+        """Validate the inputs that change how a range of lines in an imported minutes file is treated (`role`).
+
+        A chosen role needs a range with a non-blank line, and a range with a last line needs a role.
         """
         given = self.cleaned_data
         if given.get("role") and "first" not in self.errors and not self._range():
@@ -113,7 +116,7 @@ class ReviewForm(ProjectForm):
         return [number for number in self.lines if 0 < first <= number <= (self.cleaned_data.get("last") or first)]
 
     def answers(self) -> Answers:
-        """Return the import plan's earlier answers, merged with those submitted in this form."""
+        """Return the user's corrections to a minutes file being imported: the earlier ones, merged with this form's."""
         answers, given = deepcopy(self.plan.answers), self.cleaned_data
         roles = {number: LineRole(given[f"role-{number}"]) for number in self.sent}
         answers.roles |= {number: role for number, role in roles.items() if role != self.lines[number].role}

@@ -38,7 +38,7 @@ def drop_font_bitmaps(pdf: pikepdf.Pdf) -> None:
 
 @dataclass(frozen=True)
 class Variant:
-    """A way to render a PDF page with some of its content segments replaced.
+    """A way to render a PDF page with some runs of its drawing operators (`Segment`) replaced by others.
 
     If `is_bare`, only the replacements are painted, unclipped and opaque.
     """

@@ -48,10 +48,10 @@ class _Summary:
 def duplicate_streams(
     pdf: pikepdf.Pdf, undrawn: Iterable[pikepdf.Stream], drawn: set[objects.Number]
 ) -> set[objects.Number]:
-    """Return the object numbers of the `undrawn` streams whose whole text appears on one page, in the same order.
+    """Return the object numbers of the PDF's unused streams (`undrawn`) whose whole text a page repeats in order.
 
-    A stream that may hold more, such as an image, a comment or more curves than that page, does not count. None does if
-    the PDF has font data that no page uses.
+    A stream that may hold more, such as an image, a comment or more curves than that page, does not count. The result
+    is empty if the PDF has font data outside `drawn`, the objects that the pages use.
     """
     texts = {stream.objgen: summary for stream in undrawn if (summary := _plain_text(stream))}
     if not texts or _has_undrawn_font(pdf, drawn):

@@ -14,9 +14,10 @@ _OTHER_HUE = 64  # in Cb and Cr together: red is read on a green of the same bri
 
 
 def erase(picture: Image.Image, sheet: Box, traces: Iterable[Trace]) -> None:
-    """Paint over the faint pixels of each trace with its background colour, modifying `picture` in place.
+    """Paint over the barely visible pixels in parts of a page's image with their background colour, in place.
 
-    Lines and letters that stand out from the background stay.
+    Each of `traces` is a box on the page and a mask of the pixels to examine there. `sheet` is the area that `picture`
+    shows. Lines and letters that stand out from the background stay.
     """
     scale = picture.width / sheet.width
     for box, mask in traces:

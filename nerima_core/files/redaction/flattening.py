@@ -28,7 +28,7 @@ class UnsafeRedaction(FileRefused):
 
 @dataclass(frozen=True)
 class Copy:
-    """The paths of a flattened PDF and of its page images, in a folder that the caller owns."""
+    """The paths of an image-only copy of a PDF and of its page images, in a folder that the caller owns."""
 
     pdf: Path
     pages: Sequence[Path]
@@ -49,7 +49,7 @@ def flatten(
 
     Its pages are JPEG in grey or in `colour`, or with `mono` black and white in CCITT G4.
     `is_limited` says that the caller already runs in a resource-limited process, which cannot start another.
-    `allows_shades` applies to JPEG pages, and is passed to `see_through_pages`.
+    With `allows_shades`, shading behind readable letters is not taken for a see-through redaction box (JPEG only).
     Raises UnsafeRedaction, LockedFile, BrokenFile, TooManyPages or TooIntricate.
     """
     with opened(name, source, MAX_PAGES) as pdf:
@@ -107,7 +107,7 @@ def _refuse(name: str, cause: str, remedy: str, pages: Sequence[int]) -> None:
 
 
 def _make(source: Path, folder: Path, colour: bool, allows_shades: bool, report: Report) -> list[int] | None:
-    """Render the pages as JPEG files in `folder`, and meanwhile look for see-through boxes.
+    """Render a PDF's pages as JPEG files in `folder`, and meanwhile look for see-through redaction boxes.
 
     Return the numbers of the pages that have any, or None if the file is unreadable.
     """
@@ -130,9 +130,9 @@ def _make(source: Path, folder: Path, colour: bool, allows_shades: bool, report:
 
 
 def _make_mono(source: Path, folder: Path, report: Report) -> list[int] | None:
-    """Render the pages as black-and-white G4 files in `folder`, in the same way as for copies that are redacted here.
+    """Render a PDF's pages as black-and-white CCITT G4 files in `folder`, as the redaction engine does.
 
-    Return the numbers of the pages with see-through boxes, or None if the file is unreadable.
+    Return the numbers of the pages with see-through redaction boxes, or None if the file is unreadable.
     """
     try:
         with tempfile.TemporaryDirectory(dir=folder) as scratch:

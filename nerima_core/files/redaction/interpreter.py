@@ -84,9 +84,9 @@ class Painting:
         return self
 
     def is_read(self, annotation: Any) -> bool:
-        """Return whether to parse the annotation into marks, which is so for visible form fields and links.
+        """Return whether to parse what a PDF annotation paints, which is so for visible form fields and links.
 
-        Comments and the like are not parsed, because each is a finding by itself.
+        Comments and the like are not parsed, because the redaction check reports them anyway.
         """
         return annotation.get("/Subtype") in ("/Widget", "/Link") and not is_hidden(annotation)
 
@@ -324,9 +324,10 @@ class Painting:
         self.is_unclear |= self._resource("/Shading", name).get("/ShadingType", 2) not in _GRADIENTS
 
     def _inspect(self, stream: Any, *, most: int = 0) -> list[Mark]:
-        """Parse a pattern, soft mask or unused appearance, and return its marks.
+        """Parse a PDF pattern, soft mask or unused annotation appearance, and return its painting operations.
 
-        Such content has no single place on the page, so more than `most` letters in it make the page `is_unclear`.
+        Such content has no single place on the page, so its visibility cannot be tested. More than `most` letters in
+        it, or more than two drawn shapes that may be letters, set `is_unclear`.
         """
         if stream.objgen in self._inspected:
             return self._inspected[stream.objgen]

@@ -15,10 +15,10 @@ _FINE, _SHORT, _CROWD = 6.0, 72.0, 7
 
 
 def overlaps(marks: Sequence[Mark], canvas: Box) -> Iterator[Overlap]:
-    """Yield (earlier piece, later piece, share) for the overlaps between pieces of different shapes.
+    """Yield (earlier, later, share) for each overlap between the letters, subpaths and images on a PDF page.
 
-    The share is how much of the smaller piece is overlapped. Overlaps of one point or less, and those between two thin
-    pen lines, are left out.
+    The share is how much of the smaller one is overlapped. Overlaps of one point or less, between copies of one shape
+    and between two thin pen lines are left out.
     """
     grid: dict[tuple[int, int], list[Piece]] = defaultdict(list)
     for piece in (piece for mark in marks for piece in mark.pieces):
@@ -61,7 +61,7 @@ def layers_of(marks: Sequence[Mark], found: Sequence[Overlap], least: float) -> 
 
 
 def densely_packed_marks(marks: Sequence[Mark]) -> list[Mark]:
-    """Return the small marks in and around the places where marks are packed like a barcode or plotted letters."""
+    """Return a PDF page's small painting operations in and around places that look like a barcode or plotted text."""
     cells: dict[tuple[float, float], dict[Box, Mark]] = defaultdict(dict)
     for mark in marks:
         for box in (piece.box for piece in mark.pieces):

@@ -90,7 +90,7 @@ def bounds(points: Iterable[Point]) -> Box:
 
 
 def bounds_of_pieces(pieces: Iterable[Piece]) -> Box:
-    """Return the smallest box that contains all the pieces."""
+    """Return the smallest box that contains all the `pieces`, which are letters, subpaths or images of a PDF page."""
     return bounds(corner for one in pieces for corner in ((one.box.x0, one.box.y0), (one.box.x1, one.box.y1)))
 
 

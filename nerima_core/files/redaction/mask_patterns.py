@@ -77,8 +77,9 @@ def _on_label(canvas: Canvas, page: Image.Image, letters: Sequence[Piece]) -> It
 
 
 def _pairs(ink: Image.Image, letter: Place, size: float) -> Iterator[Place]:
-    """Yield pixel rectangles of ink, beginning at `letter`, that are shaped like two square letters amid
-    blank paper.
+    """Yield the pixel rectangles of a scan that begin at `letter` and may hold a two-letter redaction label.
+
+    Their ink is shaped like two squares side by side, amid blank paper.
     """
     em, middle = round(size), (letter[1] + letter[3]) // 2
     left, top = letter[0] - em // 2, middle - em

@@ -72,7 +72,7 @@ def _is_one_colour(colours: Image.Image, mask: Image.Image) -> bool:
 
 
 def _is_plain_shape(mask: Image.Image, mark: Mark) -> bool:
-    """Return whether the mask is a simple shape that cannot be writing, such as a box, a disc or a slice.
+    """Return whether a PDF image's transparency mask is a shape that cannot be writing, such as a box or a disc.
 
     A frame, an arrow or bars count only if they are blurred and larger than a letter.
     """
@@ -120,7 +120,7 @@ def _slopes(line: bytes) -> int:
 
 
 def _repeats_text(canvas: Canvas, mark: Mark, mask: Image.Image) -> bool:
-    """Return whether the mask is just a shadow or glow of the page's text at that place.
+    """Return whether a PDF image's transparency mask is just a shadow or glow of the page's text at that place.
 
     That text is checked separately.
     """

@@ -130,9 +130,10 @@ def _faint_letters(words: Image.Image, ground: Image.Image, *, reads_dark: bool)
 
 
 def _may_cover_something(source: Path | bytes, number: int, translucent: Image.Image, boxes: Image.Image) -> bool:
-    """Return whether the translucent area of page `number` may be covering content.
+    """Return whether a see-through box on the PDF's page `number` may be covering content.
 
-    Painting order decides: a shadow or a tinted shape is painted before its text, and a redaction after it.
+    `boxes` is a mask of the page's possible redaction boxes, and `translucent` of their see-through parts. Painting
+    order decides: a shadow or a tinted shape is painted before its text, and a redaction after it.
     """
     with _open(source) as pdf:
         page = pdf.pages[number - 1]
@@ -149,7 +150,10 @@ def _may_cover_something(source: Path | bytes, number: int, translucent: Image.I
 
 
 def _has_veiled_content(canvas: Canvas, area: Image.Image, boxes: Image.Image) -> bool:
-    """Return whether text, a drawing, a barcode or image detail lies under `area`, the translucent part of `boxes`."""
+    """Return whether a PDF page has text, a drawing, a barcode or image detail under a see-through box.
+
+    `boxes` is a mask of the page's possible redaction boxes, and `area` of their see-through parts.
+    """
     marks = canvas.painting.marks
     codes = set(densely_packed_marks([mark for mark in marks if mark.kind is MarkKind.PLAIN]))
     pieces = [piece for mark in marks for piece in mark.pieces if area.crop(canvas.place(piece.box)).getbbox()]
@@ -170,7 +174,7 @@ def _has_veiled_content(canvas: Canvas, area: Image.Image, boxes: Image.Image) -
 
 
 def _has_detail(canvas: Canvas, picture: Mark, area: Image.Image) -> bool:
-    """Return whether the image has edges within `area`, unlike a plain slide background."""
+    """Return whether a PDF page's image has edges within the mask `area`, unlike a plain slide background."""
     (drawing,) = canvas.draw([Variant({picture: picture.alone}, is_bare=True)])
     box = picture.pieces[0].box
     is_strip = min(box.width, box.height) < _STRIP

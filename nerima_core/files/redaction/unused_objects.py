@@ -33,9 +33,10 @@ _STRUCTURE = frozenset({"/XRef", "/ObjStm", "/Metadata"})
 
 
 def unshown_content_findings(pdf: pikepdf.Pdf, shown: str) -> Iterator[Finding]:
-    """Yield findings for the content in the PDF that no page shows, except what other checks report.
+    """Yield findings for content that a PDF stores but no page shows, such as deleted pages or unused images.
 
-    That includes the metadata inside images. `shown` is all the visible text of the pages.
+    That includes the metadata inside images. Comments, filled form fields, attachments, scripts, page thumbnails and
+    document properties are left to other checks. `shown` is all the visible text of the pages.
     """
     reported = _reported(pdf)
     pages = {page.obj.objgen for page in pdf.pages}
@@ -62,7 +63,10 @@ def unshown_content_findings(pdf: pikepdf.Pdf, shown: str) -> Iterator[Finding]:
 
 
 def _reported(pdf: pikepdf.Pdf) -> set[objects.Number]:
-    """Return the numbers of the PDF objects that other checks report, so that this one can skip them."""
+    """Return the object numbers of the PDF's parts that are checked elsewhere for leftover content.
+
+    They include comments, filled form fields, attachments, scripts, page thumbnails and document properties.
+    """
     parts = [item[key] for item in objects.dictionaries(pdf) for key in _REPORTED if key in item]
     annotations = [one for page in pdf.pages for one in page.obj.get("/Annots", [])]
     comments = [one for one in annotations if one.get("/Subtype") not in ("/Link", "/Widget", "/Popup")]
@@ -97,7 +101,12 @@ def _destinations(pdf: pikepdf.Pdf) -> Iterator[str]:
 
 
 def _strings(pdf: pikepdf.Pdf, reported: set[objects.Number]) -> Iterator[str]:
-    """Yield the PDF's strings that should also be visible on a page. Those that other checks judge are skipped."""
+    """Yield the string values in a PDF's dictionaries and loose objects, where redacted words could survive.
+
+    The text that pages draw is not read. Technical values (font names, dates, ASCII identifiers) and link addresses are
+    skipped. So is what other checks examine, such as bookmark titles, alternative text, and the objects whose numbers
+    are in `reported` (comments, attachments and the like).
+    """
     links = [one.get("/A") for page in pdf.pages for one in page.obj.get("/Annots", [])]
     addresses = {str(link.get("/URI", "")) for link in links if isinstance(link, pikepdf.Dictionary)}
     named = objects.below(

@@ -171,9 +171,10 @@ class Visibility:
         return count(hidden.crop(place)) >= _HALF * count(own) or count(lost) >= _HATCHED * count(own)
 
     def _paths(self, layer: Sequence[Mark], without: Image.Image, alone: Image.Image) -> None:
-        """Add the hidden paths of one layer to `drawings`.
+        """Add to `drawings` the boxes of the vector paths in `layer` that the PDF page stores but does not show.
 
-        A path is visible if removing it changes the page along its contour.
+        `without` is the page rendered without those paths, and `alone` with only them. A path is visible if removing it
+        changes the page along its contour.
         """
         is_outline = layer[0].kind is MarkKind.OUTLINE
         if is_outline:
@@ -220,7 +221,7 @@ class Visibility:
                 yield self._canvas.box_at(place)
 
     def _hidden_parts(self, layer: Sequence[Mark], drawings: Sequence[Image.Image]) -> list[Box]:
-        """Return the boxes of the hidden parts of a layer's images, ignoring shadows and other decoration.
+        """Return the boxes of the hidden parts of the PDF images in `layer`, ignoring shadows and other decoration.
 
         Detecting decoration is slow, so it is done only if something is hidden.
         """
@@ -231,9 +232,10 @@ class Visibility:
         return list(self._images(pictures, self._canvas.draw(_as_boxes(pictures)))) if pictures else []
 
     def _images(self, layer: Sequence[Mark], drawings: Sequence[Image.Image]) -> Iterator[Box]:
-        """Yield the boxes in which the layer's images have hidden content.
+        """Yield the boxes in which the PDF images in `layer` have content that the page does not show.
 
-        An image is visible wherever the page changes when the image is turned from black to white.
+        An image is visible wherever the page changes when the image is turned from black to white. `drawings` are those
+        two renderings, and one of only the images' areas.
         """
         black, white, bare = drawings
         effect = ImageChops.difference(black, white)
@@ -331,9 +333,10 @@ def _without_ruled_lines(picture: Image.Image, place: rasters.Place, hidden: Ima
 
 
 def _hidden_strokes(strokes: Image.Image, unchanged: Image.Image) -> Image.Image | None:
-    """Return a mask of the hidden strokes: the `unchanged` ones that are not right beside a visible stroke.
+    """Return a mask of the text or ink `strokes` that a PDF page hides, or None if all are visible.
 
-    That leaves out a letter's shadow. Return None if all the strokes are visible.
+    `unchanged` marks the strokes whose removal does not change the page. Those right beside a visible stroke are left
+    out, because they are a letter's shadow.
     """
     if unchanged.getbbox() is None:
         return None

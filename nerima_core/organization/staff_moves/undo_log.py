@@ -33,7 +33,11 @@ def note_written(sender: Any, rows: Sequence[Any], **kwargs: Any) -> None:
 
 @contextmanager
 def recorded(change: OrganizationChange, write: WriteContext) -> Iterator[None]:
-    """Save `change` after the block, with the block's writes as its `undo_log`. Call it inside a transaction."""
+    """Log the block's writes to departments and staff assignments in `change.undo_log`, then save `change`.
+
+    Only `Department`, `Succession`, `Assignment` and `HandOver` rows are logged, with the columns in `COLUMNS`. Call it
+    inside a transaction.
+    """
     written: dict[Any, Counter[int]] = defaultdict(Counter)
     last = Assignment.objects.aggregate(last=Max("pk"))["last"] or 0
     change.undo_log["entered_at"] = timezone.now().isoformat()

@@ -47,10 +47,12 @@ def corrections(register: Register, user: User, shown: Any, registered: Sequence
 
 
 def undo_of_withdrawal(register: Register, user: User, versions: Sequence[Any]) -> list[tuple[str, str]]:
-    """Return a list with the (label, URL) that restores an activity's or file's last withdrawn filing, or `[]`.
+    """Return the link that reopens a draft or submission that was withdrawn (取下げ) before it was registered.
 
-    It is empty if `user` may not restore it, a later change has overtaken it or is under way, the entry is abolished,
-    or a plan change (予定の変更) canceled it. `versions` are those that the user may see, newest first.
+    `versions` are those of one business activity or personal data file that `user` may see, newest first. The result is
+    `[(label, URL)]`, or `[]` if there is nothing to reopen, `user` may not do so, another change was registered since
+    or is under way, or the activity or file is abolished. A version that was registered for a future date and then
+    called off (予定の変更) is also stored as withdrawn, but gets no link.
     """
     newest = next((one for one in versions if one.status == Status.REGISTERED), None)
     if versions[0].under_way or (newest and register.abolition(newest)[0]):

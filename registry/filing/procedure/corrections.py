@@ -29,10 +29,11 @@ _UNCHANGED = "登録されている内容と同じです。訂正する箇所を
 def correct(
     register: Register, version: Any, write: WriteContext, *, values: Mapping[str, Any], lock: int, parts: Any = None
 ) -> Any:
-    """Correct a mistake in a registered version in place, effective from its own start date (誤記の訂正).
+    """Correct a mistake in a registered version of an activity or a personal data file, in place (誤記の訂正).
 
-    Versions that copied a wrong value and still have it are corrected too. `parts` are the version's rows in another
-    table; None leaves them unchanged. Raises StaleEdit, DomainError or ValidationError.
+    The correction applies from the version's own start date. Versions that copied a wrong value and still have it are
+    corrected too. `parts` are an activity's forms (帳票), or the activities that use a file; None leaves them
+    unchanged. Raises StaleEdit, DomainError or ValidationError.
     """
     version = register.locked(version, write)
     version.check_lock(lock)
@@ -88,7 +89,7 @@ def correct_day(version: Version, *, on: date, reason: str, actor: Actor, regist
 
 
 def registration_effects(register: Register, version: Any) -> list[Effect]:
-    """Return the effects of undoing the registration of `version`, or the obstacles that prevent it."""
+    """Return what undoing the registration of an activity's or file's `version` would do, or what prevents it."""
     if version.moved:
         return [Effect(_BY_MOVE)]
     copies, newer = register.since_accepted(version)
@@ -109,7 +110,10 @@ def registration_effects(register: Register, version: Any) -> list[Effect]:
 
 @transaction.atomic
 def undo_registration(version: Version, *, reason: str, actor: Actor) -> Version:
-    """Undo the version's registration (登録の取消し), which makes it submitted again. Raises UndoBlocked."""
+    """Undo the registration (登録の取消し) of an activity's or file's version, so that it is submitted again.
+
+    Raises UndoBlocked.
+    """
     register = register_of(version)
     write = WriteContext(actor, register.undo_registration, reason)
     version = register.locked(version, write)
@@ -151,7 +155,7 @@ def strike_out(register: Register, version: Any, write: WriteContext) -> None:
 
 @transaction.atomic
 def correct_abolition(version: Version, *, on: date, abolition_reason: str, reason: str, actor: Actor) -> Version:
-    """Correct the date and the reason of the entry's abolition (廃止の訂正), and return its last version.
+    """Correct the date and reason of an activity's or file's abolition (廃止の訂正), and return its last version.
 
     Raises UndoBlocked, DomainError or ValidationError.
     """
@@ -171,7 +175,7 @@ def correct_abolition(version: Version, *, on: date, abolition_reason: str, reas
 
 
 def abolition_effects(register: Register, version: Any, *, alone: bool = False) -> list[Effect]:
-    """Return the effects of undoing the entry's abolition (廃止), or the obstacles that prevent it.
+    """Return what undoing the abolition (廃止) of an activity or a file would do, or what prevents it.
 
     With `alone`, what was done elsewhere because of the abolition is not undone.
     """
@@ -202,7 +206,10 @@ def undo_abolition(version: Version, *, reason: str, actor: Actor, alone: bool =
 
 
 def withdraw_moved_version(move: Any, write: WriteContext) -> None:
-    """Withdraw a version that a transfer or the like created, and extend the previous version over its period."""
+    """Withdraw an activity's or file's version that a transfer to another department or the like created.
+
+    The previous version is extended over its period.
+    """
     move.refresh_from_db()
     replace_version(move, move.replaces, write)
 

@@ -24,7 +24,7 @@ from registry.filing.timeline import Version
 
 
 class Button(NamedTuple):
-    """A button for a step that the user can take on an entry."""
+    """A button for an action, such as submitting, on the page of a business activity or a personal data file."""
 
     label: str
     look: str = "btn-n"
@@ -43,10 +43,10 @@ def buttons_to(pk: int, steps: Mapping[str, Button], allowed: Collection[str]) -
 
 
 def versions_visible_to(versions: QuerySet, user: User) -> QuerySet:
-    """Return the versions of one entry that `user` may see, newest first, with those that have no start date on top.
+    """Return the versions of one activity or file that `user` may see, newest first, with undated ones on top.
 
-    Each is annotated with `under_way`, whether the entry has an undecided version, visible or not, and `has_comments`,
-    whether it has comments that were kept for reference.
+    Each is annotated with `under_way`, whether any version, visible or not, is still being drafted or reviewed, and
+    `has_comments`, whether it has reviewers' comments that need no answer.
     """
     rows = versions.annotate(under_way=Exists(versions.filter(status__in=UNDECIDED)))
     rows = rows.annotate(has_comments=Exists(versions.filter(pk=OuterRef("pk"), comments__state=CommentState.KEPT)))

@@ -49,7 +49,7 @@ class DatedForm(StepForm):
         self.version = version
 
     def clean_on(self) -> date:
-        """Raise ValidationError if the entry cannot be changed or ended on the date `on`."""
+        """Raise ValidationError if the activity or file cannot be changed or ended on the date `on`."""
         day: date = self.cleaned_data["on"]
         version, is_end = self.version, self.is_end or bool(self.version.ends_on)
         is_new = not (version.replaces_id or version.valid_from)
@@ -65,7 +65,7 @@ class AbolitionForm(DatedForm, ReasonForm):
 
 
 def add_change_date_field(form: Any, version: Any) -> None:
-    """Add the field `starts_on`, the date on which a change takes effect, to `form` if it is the form of a change."""
+    """Add the date field `starts_on`, when a change takes effect, if `form` changes a registered activity or file."""
     is_change = version.replaces_id if version.valid_from is None else "lock" not in form.fields
     if is_change:
         words = "例：R9.4.1。この日から、変更後の内容になります。空欄の場合は、登録の日からです。"

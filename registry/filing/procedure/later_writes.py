@@ -116,9 +116,10 @@ def writes_left_by_undo(user: User, undo: str, scope: Scope) -> list[Remainder]:
 
 
 def _visible(user: User, given: Iterable[Key]) -> dict[Key, Model]:
-    """Return the `given` rows and the rows that depend on them, by key, as far as `user` may see them.
+    """Return the `given` rows and those with a foreign key to one, by (model, pk), as far as `user` may see them.
 
-    Models without a view permission of their own are included only if they are in the same apps as the given rows.
+    Models without a history are left out. Those without a view permission of their own are included only if they are in
+    the same apps as the given rows.
     """
     keys: dict[type[Model], set[int]] = defaultdict(set)
     for model, pk in given:
@@ -207,7 +208,10 @@ def _view(model: type[Model]) -> str:
 
 
 def _url(row: Model) -> str:
-    """Return the URL of the row's page, or "" if it has no page with a view permission."""
+    """Return the URL of the row's page, or of the page of what it is a version of.
+
+    Return "" if there is no such page with a view permission.
+    """
     if _view(type(row)) and hasattr(row, "get_absolute_url"):
         return str(row.get_absolute_url())
     identity = _identity(row)

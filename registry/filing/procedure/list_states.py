@@ -20,9 +20,9 @@ STATES = {
 
 
 def state_conditions(day: date, *, abolished: Q) -> dict[str, Q]:
-    """Return a filter for each of `STATES` that selects the versions in that state on `day`.
+    """Return a filter for each of `STATES` that selects the activity or file versions in that state on `day`.
 
-    `abolished` must select the last version of an ended entry.
+    `abolished` must select the last version of an abolished activity or file.
     """
     registered = Q(status=FilingStatus.REGISTERED)
     return {state: Q(status=state) for state in STATES} | {

@@ -12,7 +12,7 @@ from nerima_core.organization.models.departments import successors_on
 
 
 class OwnerChanged(DomainError):
-    """Raised when a filing was transferred to another department after its submission."""
+    """Raised when a submission under review was transferred to a department other than the one that submitted it."""
 
     def __init__(self, former: Department, present: Department) -> None:
         super().__init__(
@@ -22,9 +22,9 @@ class OwnerChanged(DomainError):
 
 
 def require_same_owner(filing: TrackedModel, owner: Department) -> None:
-    """Raise OwnerChanged if a department other than `owner` last submitted or approved the filing.
+    """Raise OwnerChanged if a department other than `owner` last submitted or approved the submission `filing`.
 
-    It is not raised if `owner` succeeds that department, or if the two end up in the same successor.
+    It is not raised if reorganizations make `owner` that department's successor, or give the two the same successor.
     """
     submissions = filing.history.filter(action__regex="^(submit|approve)_").order_by("-history_id")
     former = Department.objects.filter(pk=submissions.values("department")[:1]).exclude(pk=owner.pk).first()

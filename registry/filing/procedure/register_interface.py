@@ -91,7 +91,7 @@ class Register(Timeline):
         return self.field_values(version) | {PARTS: self.parts(version)}
 
     def field_values(self, version: Version) -> dict[str, object]:
-        """Return the editable values of the version's own row, by name."""
+        """Return the editable field values of an activity's or file's version, by name, without its related rows."""
         return {name: getattr(version, name) for name in self.editable}
 
     def missing_labels(self, version: Version) -> list[str]:
@@ -114,19 +114,18 @@ class Register(Timeline):
         return change.ends_on or day
 
     def filed_on(self, change: Any) -> date:
-        """Return the date of the version's latest submission if it awaits approval or registration, or else today.
+        """Return the day an activity's or file's version was last submitted if it is under review, or else today.
 
-        The clerk's submission counts, so that a head's late approval does not outdate a filing.
+        The clerk's submission counts, so that the department head's late approval does not make it outdated.
         """
         submissions = change.history.filter(action=self.submit).order_by("history_id")
         submission = submissions.last() if change.status in (Status.AWAITING_HEAD, Status.SUBMITTED) else None
         return timezone.localdate(submission.history_date if submission else None)
 
     def similar(self, new: Sequence[Any]) -> Iterator[Any]:
-        """Yield the registered, unended entries of the `new` versions' departments whose names nearly match one of
-        theirs.
+        """Yield the registered, unended activities or files that are named nearly like one of the `new` versions.
 
-        Other departments are not compared, because they use the same names for their own work.
+        Only the departments of `new` are searched, because others use the same names for their own work.
         """
         departments = [version.department_id for version in new]
         entries = self.model.objects.filter(status=Status.REGISTERED, department__in=departments)
@@ -135,7 +134,7 @@ class Register(Timeline):
                 yield entry
 
     def date_error(self, version: Any, on: date, *, is_end: bool = False) -> str:
-        """Return why the version's entry cannot be changed from `on`, or with `is_end` ended then; "" if it can."""
+        """Return why the activity or file cannot be changed from `on`, or with `is_end` ended then; "" if it can."""
         today = self.filed_on(version)
         line = lasting(self.line(version), today)
         first = [line[0], *(one for one in line if is_end and not one.moved)][-1].valid_from
@@ -157,9 +156,9 @@ class Register(Timeline):
     def enter(
         self, version: Any, write: WriteContext, *, on: date, registered_on: date | None, on_paper: PaperApproval | None
     ) -> Any:
-        """Register the version (登録), in force from `on` until the next registered version or the entry's end.
+        """Register (登録) an activity's or file's version, in force from `on` until the next version or the abolition.
 
-        Raises PaperApprovalMissing, or ValidationError if the entry cannot be changed on that date.
+        Raises PaperApprovalMissing, or ValidationError if the activity or file cannot be changed on that date.
         """
         write = with_paper_approval(version, write, on_paper)
         version.registered_on = registered_on or on
@@ -194,10 +193,10 @@ class Register(Timeline):
         return self.department(base)
 
     def supersede(self, version: Any, values: Content, write: WriteContext) -> None:
-        """Replace the registered version with a copy that has `values`.
+        """Replace a registered version of an activity or a file with a copy that has `values`.
 
-        A version that a transfer or the like created (`moved`) is rewritten in place instead, since nobody submitted
-        it.
+        A version that a transfer to another department or the like created (`moved`) is rewritten in place instead,
+        since nobody submitted it.
         """
         if not version.moved:
             columns = {one.attname: getattr(version, one.attname) for one in version._meta.concrete_fields}
@@ -210,7 +209,10 @@ class Register(Timeline):
         self.say(version, values, write)
 
     def moves_after(self, version: Any) -> Iterator[Any]:
-        """Yield the consecutive registered versions after `version` that a transfer or the like created (`moved`)."""
+        """Yield the registered versions directly after `version` that nobody submitted (`moved`).
+
+        A transfer to another department, a reorganization or a bulk update created them.
+        """
         while version := version.replaced_by.filter(status=Status.REGISTERED, moved=True).first():
             yield version
 
@@ -253,7 +255,7 @@ class Register(Timeline):
         self.realign(version, min(on, old), write)
 
     def set_end(self, last: Any, on: date | None, reason: str, write: WriteContext) -> None:
-        """Move the entry's abolition to `on`, or remove it if `on` is None. Raises ValidationError."""
+        """Move an activity's or file's abolition to `on`, or remove it if `on` is None. Raises ValidationError."""
         old = last.valid_to or date.max
         last = self.before_new_end(last, on, write) if on else last
         if on and (fault := early_end_error(on, last.valid_from, today=timezone.localdate())):
@@ -272,14 +274,14 @@ class Register(Timeline):
         self.set_end(last, day, ended.history.filter(abolished_on=day).latest("history_id").abolition_reason, write)
 
     def last(self, version: Any) -> Any:
-        """Return the latest registered version of the entry that `version` belongs to."""
+        """Return the latest registered version of the activity or file that `version` belongs to."""
         return self.versions(version).filter(status=Status.REGISTERED).latest("valid_from")
 
     def last_before_end(self, request: Any, on: date, write: WriteContext) -> Any:
-        """Return the entry's last version, which the `request` for its abolition (廃止) will end on `on`.
+        """Return an activity's or file's last version, which the `request` for its abolition (廃止) will end on `on`.
 
-        If `on` arrived while the request was pending, the last versions that a transfer or the like created from `on`
-        onward are withdrawn first.
+        If `on` arrived while the request was pending, the last versions that a transfer to another department or the
+        like created from `on` onward are withdrawn first.
         """
         last = self.last(request)
         is_overtaken = last.moved and on <= last.valid_from and self.filed_on(request) < on <= timezone.localdate()
@@ -293,7 +295,7 @@ class Register(Timeline):
         lock_rows(self.versions(version))
 
     def locked(self, version: Any, write: WriteContext) -> Any:
-        """Lock the entry and all its versions, check the permission, and return `version` reloaded.
+        """Lock an activity or file and all its versions, check the permission, and return `version` reloaded.
 
         Raises NotPermitted.
         """
@@ -305,17 +307,17 @@ class Register(Timeline):
     def notify(self, version: Any, words: str, actor: Actor, departments: Iterable[Department] = ()) -> None:
         """Notify the clerks and heads of `departments`, by default the version's own, except the actor.
 
-        The notice is the entry's name followed by `words`.
+        The notice names the activity or file, followed by `words`.
         """
         text = about(named(self.noun, version), words)
         notify_departments(departments or [version.department], text, self.url(version), actor)
 
     def concerned(self, last: Any, on: date) -> list[Department]:
-        """Return the departments that are affected by the entry's abolition (廃止) from `on`."""
+        """Return the departments that are affected by the abolition (廃止) of an activity or a file from `on`."""
         return [last.department]
 
     def dependent_rows(self, last: Version, on: date) -> list[Model]:
-        """Return the rows of other registers that referred to the entry before its abolition from `on`."""
+        """Return the rows of other registers that referred to an activity or file before its abolition from `on`."""
         return []
 
     def required(self) -> Sequence[str]:
@@ -327,7 +329,10 @@ class Register(Timeline):
         raise NotImplementedError
 
     def abolition_obstacle(self, activity: int, actor: Actor) -> str:
-        """Return why `follow_abolition` would fail for this activity on any date, or "" if nothing prevents it."""
+        """Return why this register's entries cannot be changed or ended along with the abolition of `activity`.
+
+        Return "" if nothing prevents it. Obstacles that depend on the date are not checked.
+        """
         return ""
 
     def follow_abolition(self, request: Any, actor: Actor) -> None:
@@ -363,20 +368,20 @@ class Register(Timeline):
         raise NotImplementedError
 
     def abolition(self, last: Any) -> tuple[date | None, str]:
-        """Return the date and the reason of the entry's abolition (廃止). The date is None if it is not abolished."""
+        """Return the date and reason of an activity's or file's abolition (廃止). The date is None if there is none."""
         raise NotImplementedError
 
     def set_abolition(self, last: Any, on: date | None, reason: str, write: WriteContext) -> None:
-        """Store the entry's abolition, ending its last version on `on`. None removes the abolition."""
+        """Store an activity's or file's abolition, ending its last version on `on`. None removes the abolition."""
         raise NotImplementedError
 
     def check_corrected_day(self, version: Version, on: date) -> None:
         """Raise ValidationError if `on` is not acceptable as the corrected start date of `version`."""
 
     def follow_corrected_end(self, last: Version, ended: date, write: WriteContext) -> Version:
-        """Apply what an entry missed while it was wrongly recorded as abolished from `ended`, such as transfers.
+        """Catch up on what an activity or file missed while it was wrongly recorded as abolished from `ended`.
 
-        Return its last version.
+        An example is a transfer to another department. Return its last version.
         """
         raise NotImplementedError
 
@@ -384,16 +389,14 @@ class Register(Timeline):
         """Validate the new start date `on` of `version`, or adjust the version for it without saving."""
 
     def before_new_end(self, last: Any, on: date, write: WriteContext) -> Any:
-        """Prepare a register entry for ending (廃止) on the new date `on`, and return the version that
-        will end then.
-        """
+        """Prepare an activity or file for abolition (廃止) on the new date `on`, and return the version to end then."""
         return last
 
     def reassign_reopened_change(self, change: Any, write: WriteContext) -> None:
-        """Choose the department that owns a submitted change to an entry again, after its registration was undone."""
+        """Decide which department owns a change to an activity or file after the change's registration was undone."""
 
     def realign(self, version: Any, since: date, write: WriteContext) -> None:
-        """Give the entry's versions the right departments from `since` on, after their periods have changed."""
+        """Recompute the department of an activity's or file's versions from `since` on, after their dates changed."""
 
 
 def _start_date_error(version: Any, on: date) -> str:

@@ -29,7 +29,7 @@ REGISTERS: dict[type, Register] = {}  # by model; each app adds its own at start
 
 
 def register_of(version: RegisterVersion) -> Register:
-    """Return the `Register` for the version's model."""
+    """Return the `Register`, that of activities or that of personal data files, for the version's model."""
     return REGISTERS[type(version)]
 
 
@@ -60,9 +60,10 @@ def parts_of(version: RegisterVersion) -> list[Any]:
 
 
 def records_ending_with(request: RegisterVersion, on: date | None = None) -> list[Any]:
-    """Return the records (記録票) that would end with the activity that `request` asks to abolish (廃止).
+    """Return the records (記録票), such as of outsourcing, that would end if `request` abolished its activity (廃止).
 
-    The date is `on`, by default the requested one. Returns `[]` for a file's version, or if there is no date.
+    The date is `on`, by default the requested one. Returns `[]` for a personal data file's version, or if there is no
+    date.
     """
     if not (hasattr(request, "activity") and (day := on or request.ends_on)):
         return []
@@ -171,7 +172,11 @@ def withdrawn_with(version: RegisterVersion, parts: list[Any]) -> list[Any]:
 
 @transaction.atomic
 def withdraw[Version: RegisterVersion](version: Version, *, reason: str, actor: Actor) -> Version:
-    """Withdraw the filing (取下げ), so that it ends without effect. Raises NotPermitted or ReasonRequired."""
+    """Withdraw (取下げ) an activity's or file's draft or submission, so that it is never registered.
+
+    Those submitted with it go too, unless it is the draft of a file that accompanies an activity. Raises NotPermitted
+    or ReasonRequired.
+    """
     version, parts = _locked(version, actor, "withdraw")
     for part in withdrawn_with(version, parts):
         validate_and_save(part, WriteContext(actor, action(part, "withdraw"), reason), status=Status.WITHDRAWN)

@@ -56,9 +56,10 @@ def end_columns(version: Any) -> tuple[dict[str, Any], dict[str, Any]]:
 
 
 def replace_version(version: Any, heir: Any, write: WriteContext, status: Status = Status.WITHDRAWN) -> None:
-    """Take `version` out of force as if it had never applied, give it `status`, and let `heir` cover its period.
+    """Take an activity's or file's `version` out of force as if it had never applied, and give it `status`.
 
-    If `heir` is the previous version, it is extended. Any other `heir` takes over the version's dates and predecessor.
+    The version `heir` covers its period. If that is the previous version, it is extended. Any other `heir` takes over
+    the dates and the predecessor.
     """
     place, blank = end_columns(version)
     if heir != version.replaces:
@@ -83,7 +84,7 @@ def mark_as_abolition_request(draft: Any, on: date | None, write: WriteContext, 
 
 
 def close_request[Row: TrackedModel](request: Row, write: WriteContext, on_paper: PaperApproval | None) -> Row:
-    """Close a granted request for abolition (廃止) by storing it as withdrawn, so that the abolition can be written.
+    """Store a granted request to abolish (廃止) an activity or file as withdrawn, so the abolition can be written.
 
     Raises PaperApprovalMissing.
     """
@@ -91,9 +92,10 @@ def close_request[Row: TrackedModel](request: Row, write: WriteContext, on_paper
 
 
 def with_paper_approval(version: TrackedModel, write: WriteContext, on_paper: PaperApproval | None) -> WriteContext:
-    """Return `write`, citing the paper approval (決裁) in its reason if the actor works alone and submitted `version`.
+    """Return `write`, citing the approval on paper (決裁) in its reason if nobody else has checked `version`.
 
-    Nobody else checks such a submission. Raises PaperApprovalMissing if the approval is needed and not given.
+    That is so if the actor is the privacy office's only officer and submitted it too. Raises PaperApprovalMissing if
+    the approval is needed and not given.
     """
     if isinstance(actor := write.actor, User) and works_alone(actor):
         submitters = version.history.filter(action__startswith="submit_").values_list("history_user_id", flat=True)

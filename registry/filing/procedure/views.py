@@ -46,7 +46,7 @@ class RemaindersMixin(ServiceFormView):
 
 
 def links_to(versions: list[Any]) -> list[tuple[str, str]]:
-    """Return (title, URL) for the entry of each version."""
+    """Return the title and page URL of the register entry, such as an activity, that each version belongs to."""
     return [(timeline_of(one).title(one), timeline_of(one).url(one)) for one in versions]
 
 
@@ -71,10 +71,10 @@ def handed_on_message(user: User, version: Any) -> str:
 
 
 class VersionStep(ServiceFormView):
-    """Base view for an action on a version of an activity's or a personal information file's register entry.
+    """Base view for an action on a version of a business activity or of a personal data file.
 
-    The version's content is shown beside the form. `step_urls` supplies the register's queryset, template and
-    `read_lines`.
+    The function `read_lines` returns the version's content, which is shown beside the form. It is passed to
+    `step_urls`, as are the queryset and the template.
     """
 
     context_object_name = "version"

@@ -64,9 +64,10 @@ def _revive(register: Register, version: Any, write: WriteContext) -> None:
 
 
 def _wrong_actor_error(register: Register, version: Any, status: str, withdrawer: int | None, actor: Actor) -> str:
-    """Return an error message if `actor` is not the one who may undo this withdrawal, or else "".
+    """Return an error message if `actor` may not undo the withdrawal of an activity's or file's version, else "".
 
-    The privacy office may not restore a department's draft, nor a department what the office withdrew.
+    `status` is the one before the withdrawal. Only the version's department may restore what had not reached the
+    privacy office, and only the office what it withdrew itself.
     """
     if not isinstance(actor, User):
         return ""

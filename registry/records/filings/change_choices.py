@@ -12,7 +12,10 @@ from registry.records.sheets.kinds import KINDS, RecordKind
 
 
 def record_choices(user: User) -> list[ChoiceGroup]:
-    """Return, for each kind in use, the records that the user may change: not ended, with no change under way."""
+    """Return the records (記録票) that `user` may change, as (kind's label, [(URL, name), …]) for each enabled kind.
+
+    Records that have ended or have a change under way are left out.
+    """
     if not rules.may(user, "revise_record"):
         return []
     return [(kind.label, _choices(kind, user)) for kind in KINDS.values() if features.is_on(kind.list_page)]

@@ -23,10 +23,10 @@ def _field_texts(part: Part) -> dict[str, str]:
 
 
 def commentable_texts(part: Part, fields: Mapping[str, str] | None = None) -> dict[str, str]:
-    """Return the current texts of a record or paper (`part`), keyed by each name that a review comment can target.
+    """Return the current texts of a proposal or its record or paper (`part`), by each name a comment can target.
 
-    A name is that of a field, a printed cell or a multiple-choice question. If a cell has the same name as its first
-    field, the entry is the whole cell's text.
+    A name is that of a field, a printed cell or a multiple-choice question. If a cell has the same name as one of its
+    fields, the entry is the whole cell's text.
     """
     texts = dict(_field_texts(part) if fields is None else fields)
     if not isinstance(part, RecordVersion) or part.is_end:
@@ -61,9 +61,10 @@ def lines_for_comment(text: str, comment: ReviewComment, part: Part, told: Itera
 def place_comments(
     proposal: Proposal, parts: Sequence[RecordVersion | Paper], comments: Iterable[ReviewComment]
 ) -> list[PlacedComment]:
-    """Return each comment with its tab, field and links, and whether the commented text has changed.
+    """Return a proposal's review comments, each with its tab, field and links, and whether its text was changed.
 
-    `parts` are the sheets and papers in tab order. Comments on a removed part are dropped, as nobody can answer them.
+    `parts` are the proposal's records (記録票) and papers in tab order. Comments on a removed one are dropped, as
+    nobody can answer them.
     """
     numbers: dict[Part, int] = {part: number for number, part in enumerate(parts, start=1)}
     comments = list(comments)

@@ -12,10 +12,10 @@ _MISSING = "F1"  # not marked on the sheet, where an empty cell already shows it
 
 
 def findings_of(checks: Checks, parts: Sequence[RecordVersion | Paper]) -> list[Finding]:
-    """Return one list of Findings for a proposal: what its checks found, and answers left as "unconfirmed".
+    """Return the Findings for a proposal's review page: what its checks found, and answers left as "unconfirmed".
 
-    Check results and unconfirmed (未確認) answers that date from before this change are omitted. `parts` are the
-    proposal's records and papers in tab order.
+    If the proposal changes a record, warnings and unconfirmed (未確認) answers that the record already had are omitted.
+    `parts` are the proposal's records and papers in tab order.
     """
     found = [_finding(result, checks, parts) for result in checks.found]
     return found + [Finding(answer.label, "", Level.UNCONFIRMED, url=answer.url) for answer in checks.newly_unconfirmed]

@@ -202,9 +202,10 @@ class ChangeForm(CellForm):
 
     @property
     def values(self) -> dict[str, object]:
-        """The values that the clerk changed, plus the period and the sensitive and My Number data answers if asked.
+        """The record's field values that the clerk changed, plus some that count even if unchanged.
 
-        All other values of the changed record come from the version in force on the effective date.
+        Those are the period and the answers on sensitive and My Number data, if the form asks for them. All other
+        values of the changed record come from the version in force on the effective date.
         """
         said = [*CATEGORIES, *_FIRST_DAYS, "period_to"]
         return self.changed_values | {name: value for name, value in self.page.values.items() if name in said}

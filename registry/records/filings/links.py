@@ -8,15 +8,15 @@ from registry.records.states import Status
 
 
 def sheet_url(record: RecordVersion) -> str:
-    """Return the URL of the record's tab on the answer review page (回答の確認)."""
+    """Return the URL of a draft record's tab on the page where its proposal is checked (回答の確認)."""
     return reverse("open_sheet", args=[kind_of(record), record.pk])
 
 
 def question_url(record: RecordVersion, **query: str) -> str:
-    """Return the URL of the form for the record's (記録票) fields that `query` selects.
+    """Return the URL of the form for the record's (記録票) fields that `query` selects, such as by `cell` or `field`.
 
-    See `question_groups.find_topic` for `query`. For an accepted record, that page starts a change (変更). For an end
-    (終了), it is the end's own form, and `query` is ignored.
+    For an accepted record, that page starts a change (変更). For a version that only ends the record (終了), it is the
+    form of that ending, and `query` is ignored.
     """
     if record.is_end:
         return part_url(record)

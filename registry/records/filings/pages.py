@@ -49,7 +49,8 @@ def filing_of(checks: Checks, comments: Sequence[ReviewComment], submission: Seq
 def _return_actions(proposal: Proposal) -> list[str]:
     """Return the audit trail actions that count as sending the proposal back, from its current reviewer's viewpoint.
 
-    While its status is SUBMITTED, a return by the department head is left out, because the office never saw that state.
+    Once it is submitted to the privacy office (SUBMITTED), a return by the department head is left out, because the
+    office never saw what the head returned.
     """
     actions = ["return_proposal", "reopen_proposal"]
     return actions if proposal.status == Status.SUBMITTED else [*actions, "send_back_proposal"]

@@ -29,7 +29,7 @@ class Topic:
     only: str = ""  # if set, only this field of the question is shown
 
     def names(self, record: RecordVersion) -> set[str]:
-        """Return the names of the record's fields that answers to the topic's questions write."""
+        """Return the names of the record's fields that are written when this group of questions is answered."""
         names = {name for question in self.questions for name in question.names(record)}
         return names | {question.target(record) for question in self.questions} - {""}
 
@@ -51,7 +51,7 @@ def query_for(record: RecordVersion, name: str) -> dict[str, str]:
 
 
 def day_field(change: RecordVersion) -> str:
-    """Return the name of the field that stores the change's effective date."""
+    """Return the name of the field in which a change to a record (記録票) stores its effective date."""
     if kind_of(change) is LINKAGE:
         return "changed_on"
     if getattr(change, "applied_on", None):
@@ -60,9 +60,10 @@ def day_field(change: RecordVersion) -> str:
 
 
 def find_topic(record: RecordVersion, records: Sequence[RecordVersion], query: Mapping[str, Any]) -> Topic | None:
-    """Return the questions that the URL query selects on the record, or None if it selects none.
+    """Return the questions for editing the part of a record (記録票) that the URL query selects, or None if none.
 
-    The query has `question`, `cell`, `day`, or `field` with an optional `check`. `records` are the proposal's sheets.
+    The query has `question`, `cell`, `day` (a change's effective date), or `field` with an optional `check`, the code
+    of an automatic check whose unanswered questions are preferred. `records` are all records of the proposal.
     """
     for question in all_questions(record):
         if question.choices and question.key == query.get("question"):
@@ -99,9 +100,9 @@ def cell_topic(record: RecordVersion, cell: str, records: Sequence[RecordVersion
 
 
 def field_topic(record: RecordVersion, field: str, records: Sequence[RecordVersion]) -> Topic | None:
-    """Return the question for a field, together with the choices that are printed in the same cell.
+    """Return the question that edits a record's field, with the multiple-choice ones printed in the same cell.
 
-    Returns None if the field has no question or the record is an end (終了).
+    Returns None if the field has no question, or if this version only ends the record (終了).
     """
     name = column_of(field)
     question = question_of(record, name)

@@ -28,11 +28,14 @@ from registry.records.sheets.kinds import kind_of
 
 @transaction.atomic
 def answer_cell(record: RecordVersion, *, page: PageArguments, actor: Actor, with_pair: bool = False) -> list[str]:
-    """Save one cell of a draft record's form (記録票) with `answer_questions`, and return that function's result.
+    """Save the answers for one cell of a draft record's form (記録票), also on other records that share them.
+
+    Return the labels of the changed questions whose old answer may remain in hand-edited text, for a warning. An
+    outsourcing contract and a system linkage (電算結合) for one service are a pair: `with_pair` adds a matching change
+    of the other one to the proposal.
 
     An open review comment on any record of the proposal is marked as done if its cell changes. The record's `lock` is
     not checked, so edits to other cells do not conflict. The caller must guard this cell against lost updates.
-    `with_pair` also calls `add_paired_change`.
     """
     arguments: dict[str, Any] = {**page, "lock": None}
     waiting = lock_proposal(record.proposal).comments.filter(state=CommentState.OPEN).with_subjects()
@@ -66,7 +69,7 @@ def _commented_values(comment: ReviewComment, waiting: Iterable[ReviewComment]) 
 
 @transaction.atomic
 def reply_to_comment(proposal: Proposal, *, comment: int, reply: str, actor: Actor) -> ReviewComment:
-    """Store a reply to a review comment without changing the sheet (修正せずに回答).
+    """Store a department's reply to a review comment on its proposal, changing no record (修正せずに回答).
 
     Raises DomainError if the comment already has a different reply or does not await one.
     """
@@ -88,7 +91,9 @@ def revise_cell(
 ) -> Proposal:
     """Create a proposal to change an accepted record, and save the edit to one cell in it, in one transaction.
 
-    `with_pair` also calls `add_paired_change`. Raises StaleEdit, OtherVersion, and the errors of `revise_record`.
+    An outsourcing contract and a system linkage (電算結合) for one service are a pair: `with_pair` adds a matching
+    change of the other one. Raises StaleEdit, OtherVersion if the version to be changed has other text in that cell,
+    and the errors of `revise_record`.
     """
     record = locked_record(record, actor, "revise_record")
     retyped = page["values"].keys() - START_FIELDS - set(CATEGORIES)
@@ -110,10 +115,10 @@ def revise_cell(
 
 
 def change_title(record: RecordVersion) -> str:
-    """Return the default title for a proposal that changes the record.
+    """Return the default title for a proposal that changes the record (記録票).
 
-    The record's subject is preferred. Its proposal's title is not reused if it covers several sheets or was entered
-    for an earlier change, because it would describe something else.
+    The record's own title (`subject`) is preferred. Its proposal's title is not reused if it covers several records or
+    was entered for an earlier change, because it would describe something else.
     """
     title = getattr(record, "subject", "")
     if not title:

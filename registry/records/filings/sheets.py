@@ -49,11 +49,11 @@ class RecordSheet(FilingSheet):
 
     @cached_property
     def earlier(self) -> list[tuple[str, RecordVersion]]:
-        """The earlier states to compare the record with, as (label, version) pairs.
+        """The earlier states to compare the record with on its review tab, as (label, version) pairs.
 
         They are the version that it changes, and the record as it was when sent back for correction. The first is
-        omitted for an end (終了) or without `marks_change`, and the second for an editing clerk, who knows what was
-        corrected.
+        omitted if this version only ends the record (終了) or `marks_change` is off, and the second for an editing
+        clerk, who knows what was corrected.
         """
         is_change = self.marks_change and not self.record.is_end
         replaced = filed_against(self.record) if is_change else None

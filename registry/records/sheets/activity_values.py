@@ -23,7 +23,7 @@ def activity_of(record: RecordVersion) -> ActivityVersion | None:
 
 
 def values_from(activity: ActivityVersion | None, record: RecordVersion) -> dict[str, object]:
-    """Return the activity's start date and number of persons as values for those fields that the record lacks.
+    """Return a business activity's start date and number of persons as defaults for a record's empty fields.
 
     The start date is offered only if it is still to come or at most 31 days ago.
     """

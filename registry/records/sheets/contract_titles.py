@@ -6,7 +6,7 @@ _JOINT = "に係る"
 
 
 def is_suggested_title(proposal_title: str) -> bool:
-    """Return whether the title has the form that `Plan.title` suggests, ending in a list of record kinds."""
+    """Return whether a proposal's title looks generated: it ends in に係る and a list of record kinds."""
     _, joint, ending = proposal_title.rpartition(_JOINT)
     return bool(joint) and set(ending.split("・")) <= {kind.short for kind in KINDS.values()}
 

@@ -23,7 +23,10 @@ def bracket_values(record: Any) -> dict[str, bool]:
 
 
 def _is_consulted(record: RecordVersion) -> bool:
-    """Return whether the record was submitted for consultation (諮問). Before submission, `route` is only a default."""
+    """Return whether the record (記録票) was submitted for the advisory council's opinion (諮問).
+
+    Before submission, its `route` is only a default.
+    """
     return record.route == Route.CONSULTATION and record.status not in (Status.DRAFT, Status.AWAITING_HEAD)
 
 

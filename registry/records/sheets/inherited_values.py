@@ -35,9 +35,10 @@ def earlier_of_another_kind(record: RecordVersion, records: Sequence[RecordVersi
 
 
 def carried_values(record: RecordVersion, source: RecordVersion) -> dict[str, Any]:
-    """Return values from `source` for those empty fields of `record` that can inherit one, in the order of its sheet.
+    """Return values that the empty fields of a new `record` (記録票) can take from `source`, another such record.
 
-    Partner or activity values are not taken if `record` already names a different partner or activity.
+    They are in the order of the printed form. Values about the outside partner or the business activity are not taken
+    if `record` already names a different one.
     """
     fields = dict(_OF_THE_PLAN)
     for name, group in (("activity_name", _OF_THE_BUSINESS), ("partner_name", _OF_THE_PARTNER)):

@@ -28,9 +28,9 @@ from registry.records.sheets.kinds import OUT_OF_PURPOSE, PROVISION, kind_of
 
 
 class GroundFamily(NamedTuple):
-    """The group of legal grounds from one article.
+    """A group of legal grounds for using or providing personal data, such as those of one article.
 
-    `rule` is the error message shown when another ground is selected.
+    `rule` is the error message shown when a ground outside the group is selected.
     """
 
     title: str
@@ -97,24 +97,27 @@ _ENOUGH_ABROAD = {
 
 
 def families_of_kind(record: Any) -> list[GroundFamily]:
-    """Return the groups of legal grounds for the record's kind: one per type of body, then that for My Number data.
+    """Return the groups of legal grounds for a record of out-of-purpose use, or of provision, of personal data.
 
-    The ordinary one is first. `TO_THE_ASSEMBLY` and `BETWEEN_ORGANS` are not included. Makes no query.
+    There are four, which depend only on which of the two the record is. In order, they are for data held by ordinary
+    departments (法第69条), by hospitals and clinics, and by the assembly, and for My Number data (特定個人情報). Makes
+    no query.
     """
     code = kind_of(record).code
     return [*_BY_BODY[code].values(), number_family(record)]
 
 
 def number_family(record: Any) -> GroundFamily:
-    """Return the group of legal grounds that a record of this kind must use for My Number data (特定個人情報)."""
+    """Return the legal grounds for My Number data (特定個人情報) in a record of out-of-purpose use or provision."""
     return _BY_NUMBER[kind_of(record).code]
 
 
 def families_by_body(record: Any) -> list[GroundFamily]:
-    """Return the groups of legal grounds that apply to the type of body that holds the record's data.
+    """Return the groups of legal grounds for a record's use or provision of data, according to who holds the data.
 
-    For an out-of-purpose use, the holder is the providing department. A clinic that uses an ordinary organ's data may
-    also cite 法第18条.
+    The law differs for the assembly, for hospitals and clinics, and for all other departments. For an out-of-purpose
+    use, the holder is the providing department. A clinic that uses the data of one of those other departments may also
+    cite 法第18条.
     """
     by_body, own = _BY_BODY[kind_of(record).code], record.proposal.department
     provider = getattr(record, "providing_department", None) or own
@@ -129,15 +132,15 @@ def families_by_body(record: Any) -> list[GroundFamily]:
 
 
 def is_same_organ(one: Department, other: Department) -> bool:
-    """Return whether two departments belong to the same organ (実施機関).
+    """Return whether two departments are under the same top-level authority (実施機関), such as the mayor.
 
-    Names are compared too, because organization charts of different years have 区長 and 区長部局 for the same organ.
+    Names are compared too, because organization charts of different years have 区長 and 区長部局 for the same one.
     """
     return one.lineage[-1] == other.lineage[-1] or organ_name(one) == organ_name(other)
 
 
 def allowed_families(record: Any) -> list[GroundFamily]:
-    """Return the groups of legal grounds from which `record` must choose."""
+    """Return the groups of legal grounds that a record of out-of-purpose use or provision of data may cite."""
     return [number_family(record)] if record.has_number_data else families_by_body(record)
 
 
@@ -166,7 +169,7 @@ def ground_problems(record: Any) -> Iterator[str]:
 
 
 def foreign_problems(record: Any) -> Iterator[str]:
-    """Yield an error message if a provision's fields on a recipient abroad are missing or inconsistent.
+    """Yield an error message if a record of providing data has missing or inconsistent fields on a recipient abroad.
 
     Makes no query.
     """

@@ -39,7 +39,7 @@ def shares_counterpart(source: RecordVersion, other: RecordVersion) -> bool:
 
 
 def number_of(record: RecordVersion, records: Sequence[RecordVersion]) -> int:
-    """Return the record's 1-based position in the proposal's `records`, or 0 if it is the only one of its kind."""
+    """Return a record's 1-based position in `records`, all those of its proposal, or 0 if no other is of its kind."""
     if sum(type(other) is type(record) for other in records) == 1:
         return 0
     return records.index(record) + 1

@@ -9,9 +9,10 @@ Lines = Sequence[tuple[str, str]]  # the text of each line, and the date of its 
 
 
 class SubcontractsCell(str):
-    """The text of a sheet's subcontracts cell, which also keeps its `lines` for rendering with labels.
+    """The text of the subcontracts cell on an outsourcing form, which also keeps its `lines` as (text, consent date).
 
-    The string itself has no labels, because the digests of stored packets are computed from it.
+    The string itself has no label before the dates, because the digests of stored bundles of council papers are
+    computed from it.
     """
 
     lines: Lines

@@ -24,7 +24,7 @@ from registry.records.sheets.stale import in_words_of
 
 
 def filing_url(user: User, proposal: Proposal) -> str:
-    """Return the URL of the answer review page (回答の確認) for a draft that `user` may edit.
+    """Return the URL of the page where `user` checks a draft proposal before handing it on (回答の確認).
 
     A department head reads a clerk's draft on that page too.
     """

@@ -57,14 +57,14 @@ def remove_record(request: SignedInRequest, kind: RecordKind, pk: int) -> HttpRe
 
 
 class AnswerCellView(RecordCellView):
-    """The form for the draft's cell or question that the URL query selects. Saving returns to that cell."""
+    """The view that edits the cell or question of a draft record (記録票) that the URL query selects."""
 
     request: SignedInRequest
     service = services.answer_cell
 
     def dispatch(self, request: HttpRequest, *args: object, **kwargs: object) -> HttpResponseBase:
-        """Handle the request. If a POST is denied because the proposal has moved on, show the user what
-        they entered.
+        """Handle the request. If a POST is denied, as when the proposal was submitted meanwhile, show
+        what was entered.
         """
         try:
             return super().dispatch(request, *args, **kwargs)

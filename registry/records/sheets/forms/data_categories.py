@@ -30,9 +30,9 @@ def set_up_category_fields(form: Any) -> None:
 
 
 def show_suggestions(form: Any, record: Any) -> None:
-    """Append the suggested answer to the help text of each data category question that the record has not answered.
+    """Add a suggested answer to the help text of a record's unanswered sensitive data and My Number questions.
 
-    It costs a query, so call it only for a form that will be rendered.
+    Only "yes" is ever suggested. It may cost a query, so call it only for a form that will be rendered.
     """
     unanswered = [name for name in FIELDS if not getattr(record, name)]
     suggested = suggestions(record) if unanswered else {}

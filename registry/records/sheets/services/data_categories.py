@@ -50,10 +50,10 @@ def confirm_data_categories(
 
 
 def _carry_into_coming(record: Any, names: list[str], before: Mapping[str, Any], actor: Actor) -> RecordVersion:
-    """Copy changed answers to the record's accepted future versions that still have the old ones.
+    """Copy a record's changed answers on sensitive and My Number data to its accepted future versions.
 
-    Copying stops at a version that has other answers, or whose printed sheet would change. Return the last version that
-    took them, or `record` if none did.
+    Only answers that still have the old value are replaced. Copying stops at a version that has none, or whose printed
+    form would change. Return the last version that took them, or `record` if none did.
     """
     coming = record.replaced_by.select_for_update().filter(valid_from__gt=timezone.localdate()).first()
     if coming is None or not (same := [name for name in names if getattr(coming, name) == before[name]]):

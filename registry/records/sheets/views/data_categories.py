@@ -6,7 +6,10 @@ from registry.records.sheets.services import data_categories
 
 
 class ConfirmDataCategoriesView(RecordFormView):
-    """The view that confirms the data categories of an accepted or migrated record. A draft sets them in its editor."""
+    """The view that confirms whether an accepted or migrated record has sensitive information or My Number data.
+
+    A draft answers this in its editor.
+    """
 
     form_class = DataCategoriesForm
     form_takes = {"record": "object"}

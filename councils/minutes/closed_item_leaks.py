@@ -1,6 +1,7 @@
 """Finds what public minutes reveal about closed-session items: a title, or a shared vote or condition."""
 
-from collections.abc import Iterable, Iterator
+import re
+from collections.abc import Iterable, Iterator, Mapping
 
 from django.db.models import Exists, OuterRef
 
@@ -12,7 +13,9 @@ from nerima_core.history.errors import DomainError
 
 # Shorter strings occur anywhere, so they are searched for only as the full title of an item on this meeting's agenda.
 _DISTINCTIVE_LENGTH = 6
-_SHORTEST_PART = 10  # letters of a title that a speaker has shortened
+# A speaker shortens a title. One sentence gives it away with eight of its letters, in runs of at least four.
+_TELLING_LENGTH = 8
+_SHORTEST_TERM = 4
 _OUTCOME_TEXTS = {"conditions": "条件", "opinion": "付帯意見", "dissent": "反対の意見"}
 _ENDING = name_key("について")
 
@@ -72,7 +75,9 @@ def _closed_items() -> list[AgendaItem]:
 
 
 def _titles_in(texts: Iterable[str], closed: Iterable[AgendaItem], minutes: Minutes) -> list[str]:
+    texts = list(texts)
     text = "\n".join(map(_letters, texts))
+    sentences = re.split("[。\n]", "\n".join(texts))
     found = []
     for item in closed:
         is_on_agenda = item.meeting_id == minutes.meeting_id and not item.is_removed
@@ -84,21 +89,34 @@ def _titles_in(texts: Iterable[str], closed: Iterable[AgendaItem], minutes: Minu
         # The secretariat may have made the real title public on purpose.
         if words in _letters(item.public_title):
             continue
-        if words in text or (is_on_agenda and _has_shortened_title(text, stem, minutes)):
+        if words in text or (is_on_agenda and _has_shortened_title(sentences, item.title, minutes)):
             found.append(item.title)
     return list(dict.fromkeys(found))
 
 
-def _has_shortened_title(text: str, title: str, minutes: Minutes) -> bool:
-    """Return whether `text` has a long part of a closed item's title that none of the meeting's public titles has."""
-    length = max(_SHORTEST_PART, len(title) // 2)
-    parts = (title[start : start + length] for start in range(len(title) - length + 1))
-    spoken = [part for part in parts if part in text]
-    if not spoken:
+def _has_shortened_title(sentences: Iterable[str], title: str, minutes: Minutes) -> bool:
+    """Return whether one sentence has many of a closed title's terms. Terms of the public titles do not count."""
+    terms = _terms(title)
+    runs = {start: terms[start : start + _SHORTEST_TERM] for start in range(len(terms) - _SHORTEST_TERM + 1)}
+    suspects = [sentence for sentence in map(_terms, sentences) if _covers_enough(runs, sentence)]
+    if not suspects:
         return False
     items = minutes.meeting.items.filter(is_removed=False)
-    public = "\n".join(_letters(item.title if item.is_public else item.public_title) for item in items)
-    return any(part not in public for part in spoken)
+    titles = [str(minutes.meeting), *(item.title if item.is_public else item.public_title for item in items)]
+    public = "\n".join(map(_terms, titles))
+    secret = {start: run for start, run in runs.items() if run not in public}
+    return any(_covers_enough(secret, sentence) for sentence in suspects)
+
+
+def _covers_enough(runs: Mapping[int, str], sentence: str) -> bool:
+    """Return whether those `runs` of a title (by their start) that are in `sentence` make up enough letters."""
+    starts = [start for start, run in runs.items() if run in sentence]
+    return len({start + offset for start in starts for offset in range(_SHORTEST_TERM)}) >= _TELLING_LENGTH
+
+
+def _terms(text: str) -> str:
+    """Return the text's letters and digits without hiragana, which a speaker adds and drops freely."""
+    return _letters(re.sub("[ぁ-ん]", "", text))
 
 
 def _letters(text: str) -> str:

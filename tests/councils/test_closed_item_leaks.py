@@ -69,7 +69,13 @@ def test_a_closed_title_in_open_speech_needs_a_reason_and_is_shown_until_the_pub
 
 @pytest.mark.parametrize(
     ("words", "is_found"),
-    [("生活保護受給者台帳の不正閲覧の件", True), ("不正閲覧に係る職員の処分の件", True), ("生活保護の件", False)],
+    [
+        ("生活保護受給者台帳の不正閲覧の件", True),
+        ("不正閲覧に係る職員の処分の件", True),
+        ("生活保護の受給者の台帳の件", True),
+        ("受給者台帳の、あの不正閲覧の件", True),
+        ("生活保護の件", False),
+    ],
 )
 def test_most_of_a_closed_title_is_pointed_out_too(meeting, words, is_found):
     title = "生活保護受給者台帳の不正閲覧に係る職員の処分について"

@@ -117,8 +117,9 @@ def _outdated_texts(
 ) -> Iterator[TextWarning]:
     is_answered = account.damage in SecondaryDamage.values  # the explanation's own form can set this fact
     answers = {DAMAGE: str(SecondaryDamage(account.damage).label)} if is_answered else {}
-    kept = outdated_parts(account, standing.rows, facts_in(source) | answers)
-    copied = outdated_copies(account, standing.last, source.incident.pk, answers)
+    now = facts_in(source) | answers
+    kept = outdated_parts(account, standing.rows, now)
+    copied = outdated_copies(account, standing.last, source.incident.pk, answers, now)
     for name, changes in (copied | kept).items():
         # The key includes a digest of the facts, so that a confirmation expires when they change again.
         digest = hashlib.sha256(str([change.after for change in changes]).encode()).hexdigest()[:12]

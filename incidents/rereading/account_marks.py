@@ -1,13 +1,12 @@
 """Finds the parts of a public explanation whose text is older than their facts, judging by the stored versions."""
 
-import re
 from collections.abc import Iterator, Sequence
 
 from incidents.models import AccountVersion
 from incidents.public_explanation.versions import PARTS, PublicExplanation
 from incidents.rereading.fact_trail import fact_trail
+from incidents.rereading.name_edits import words_around_names
 from incidents.rereading.topics import ACCOUNT_PARTS, Facts
-from nerima_core.files.likely_names import find_names
 from nerima_core.history.fact_snapshots import ChangedFact
 from nerima_core.printing.prose.paste_cleanup import BAR
 from nerima_core.printing.prose.placeholders import alphanumerics
@@ -49,11 +48,13 @@ def _facts_since_reading(name: str, words: str, versions: Sequence[AccountVersio
     return since
 
 
-def outdated_copies(account: PublicExplanation, last: AccountVersion | None, incident_id: int, answers: Facts) -> Marks:
-    """Return the parts of a public explanation into which out-of-date text from the incident was newly copied.
+def outdated_copies(
+    account: PublicExplanation, last: AccountVersion | None, incident_id: int, answers: Facts, now: Facts
+) -> Marks:
+    """Return the edited parts of a public explanation that contain a copy of out-of-date text from the incident.
 
     The dict maps each part's name to the facts that changed after that text was written. `answers` are facts that the
-    user has entered but that are not saved yet.
+    user has entered but that are not saved yet. `now` has all current facts, in the form that a version stores.
     """
     confirmed = {name: getattr(last, name) if last and last.number else "" for name in PARTS}
     written = [
@@ -67,8 +68,11 @@ def outdated_copies(account: PublicExplanation, last: AccountVersion | None, inc
         changes = source.topics.changes(trail.since(source.position), {**trail.now, **answers})
         if not changes:
             continue
+        # A copy in the last version was checked then, which counts only until one of its facts changes again.
+        is_still_checked = last is not None and not source.topics.changes([last.facts], now)
         for name in written:
-            if {*_copied_lines(source.text, getattr(account, name))} - {*_copied_lines(source.text, confirmed[name])}:
+            checked = {*_copied_lines(source.text, confirmed[name])} if is_still_checked else set()
+            if {*_copied_lines(source.text, getattr(account, name))} - checked:
                 marks[name] = list({change.label: change for change in [*marks.get(name, ()), *changes]}.values())
     return marks
 
@@ -77,16 +81,6 @@ def _copied_lines(source: str, text: str) -> Iterator[str]:
     whole_lines = {alphanumerics(line) for line in text.replace(BAR, "\n").splitlines()} - {""}
     letters = alphanumerics(text)
     for line in source.splitlines():
-        quotations = [words for words in _words_around_names(line) if len(words) >= _SHORTEST_QUOTATION]
+        quotations = [words for words in words_around_names(line) if len(words) >= _SHORTEST_QUOTATION]
         if alphanumerics(line) in whole_lines or (quotations and all(words in letters for words in quotations)):
             yield alphanumerics(line)
-
-
-def _words_around_names(line: str) -> list[str]:
-    """Split a line at its likely names, each with the particle after it, and return each piece's letters and digits.
-
-    Whoever removes a name from a copied text has not thereby checked the rest against the facts.
-    """
-    names = "|".join(map(re.escape, find_names(line)))
-    pieces = re.split(f"(?:{names})[ぁ-ん]{{0,3}}", line) if names else [line]
-    return [alphanumerics(piece) for piece in pieces]

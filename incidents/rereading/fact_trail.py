@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from functools import cached_property
-from itertools import groupby, takewhile
+from itertools import groupby, pairwise, takewhile
 from operator import attrgetter
 from typing import Any, NamedTuple, Protocol
 
@@ -14,6 +14,7 @@ from incidents.models import Counted, Incident, Measure, Quantity, TimelineEvent
 from incidents.public_explanation.facts import FIGURES, IncidentRows, facts_in
 from incidents.rereading import topics
 from incidents.rereading.counts import former_counts
+from incidents.rereading.name_edits import is_reworded
 from incidents.rereading.topics import Facts, Topics
 from nerima_core.common.request_cache import request_cached
 from nerima_core.printing.prose.placeholders import alphanumerics
@@ -122,9 +123,10 @@ class FactTrail:
                 yield rows
 
     def _last_change(self, rows: Sequence[Any], words_of: Callable[[Any], str]) -> int:
-        words = alphanumerics(words_of(rows[-1]))
-        unchanged = list(takewhile(lambda row: alphanumerics(words_of(row)) == words, reversed(rows)))
-        return self.position_of(unchanged[-1])
+        for after, before in pairwise(reversed(rows)):
+            if is_reworded(words_of(before), words_of(after)):
+                return self.position_of(after)
+        return self.position_of(rows[0])
 
 
 @request_cached

@@ -18,6 +18,7 @@ from incidents.models import Statement, StatementSection
 from incidents.public_explanation.facts import FIGURES
 from incidents.rereading.counts import figures_in
 from incidents.rereading.fact_trail import FactTrail, fact_trail
+from incidents.rereading.name_edits import is_reworded
 from incidents.rereading.topics import Topics, describe, typed_line_topics
 from incidents.statements.checks import sections_to_edit
 from incidents.statements.completeness import label_of
@@ -188,9 +189,7 @@ def _readings(incident_id: int, kind: str) -> dict[str, list[_Reading]]:
         texts = {"text": row.text, "drafted": row.drafted}
         if row.sealed:  # A letter's texts are encrypted.
             texts = json.loads(StatementSection(statement=row.statement, sealed=row.sealed).opened("sealed"))
-        is_edit = row.action == _EDIT and alphanumerics(texts["text"]) != alphanumerics(
-            before.get(row.id, texts["drafted"])
-        )
+        is_edit = row.action == _EDIT and is_reworded(before.get(row.id, texts["drafted"]), texts["text"])
         if is_edit or row.action == TICK:
             readings[row.key].append(_Reading(row, texts["text"]))
         before[row.id] = texts["text"]

@@ -19,7 +19,7 @@ WORDS = {
     "recoverynote": OUTCOME,
     "secondarydamagenote": ("secondary_damage", "leakage"),
     "actornote": ("actor",),
-    "cause": ("actor",),
+    "cause": ("actor", "occurred_on"),
     "event": ("occurred_on",),
 }
 PARTS = {
@@ -27,7 +27,7 @@ PARTS = {
     "summary": (*STORY, "summary"),
     "data_items": ("data_items", "has_my_number"),
     "state": (*OUTCOME, "recovery_note"),
-    "cause": ("cause",),
+    "cause": ("cause", "occurred_on"),
     "course": ("occurred_on",),
     "damage_note": ("secondary_damage", "secondary_damage_note"),
     "actor_note": ("actor", "actor_note"),

@@ -115,6 +115,15 @@ class TestReport:
             ({}, {"leakage": "no"}, "overview"),
             ({}, {"data_items": "氏名、住所"}, "overview"),
             ({"recovery": ""}, {"recovery": "all"}, "overview"),
+            (
+                {"recovery_note": "柳沢千鶴子宅を訪ねたが、1枚も回収できていない。"},
+                {
+                    "recovery": "all",
+                    "summary": "紛失した。",
+                    "recovery_note": "対象者の自宅を訪ねたが、1枚も回収できていない。",
+                },
+                "overview",
+            ),
             ({"recovery_note": "捜索中である。"}, {"recovery": "all", "summary": "紛失した。"}, "overview"),
             (
                 {"secondary_damage_note": "不審な電話はない。"},
@@ -169,11 +178,11 @@ class TestReport:
         for draft in (correction, report(incident, FINAL)):
             assert [mark.lines for mark in outdated_sections(draft)] == [["捜索を続けている。"]]
 
-    def test_a_line_of_the_course_is_marked_when_the_day_is_corrected(self, office):
+    def test_the_cause_and_a_line_of_the_course_are_marked_when_the_day_is_corrected(self, office):
         incident = loss(summary="紛失した。")
         event(incident, str(YESTERDAY), "電車内で紛失")
         changed(incident, occurred_on=str(TODAY - timedelta(days=4)), summary="電車内で紛失した。")
-        assert marked(report(incident)) == ["events"]
+        assert marked(report(incident)) == ["events", "cause"]
 
     def test_a_report_that_was_already_made_is_recorded_without_a_tick_and_its_text_stays_old(self, office):
         incident = changed(loss(), "180名分")
@@ -237,7 +246,7 @@ class TestAccount:
         assert "course" in marked_boxes(at_account(office, incident))
         assert office.page.root.xpath("//details[@open]//textarea[@name='course']")
         office.click(PRESS, status=422, checked_summary=True)
-        office.click(PRESS, checked_course=True)
+        office.click(PRESS, checked_course=True, checked_cause=True)
 
     def test_a_copy_is_as_old_as_the_departments_text(self, office):
         incident = changed(accepted(recovery="none", recovery_note="引き続き捜索している。"), "2名分", recovery="all")
@@ -251,6 +260,14 @@ class TestAccount:
         incident = changed(accepted(recovery="none", recovery_note=f"長谷部宅と{rest}"), "2名分", recovery="all")
         at_account(office, incident).click(PRESS, status=422, **WORDS | {"state": start + rest})
         assert marked_boxes(office) == ["state"]
+
+    def test_a_confirmed_copy_is_marked_again_when_only_the_words_around_it_change(self, office):
+        copy = "営業所を訪ねたが、1枚も回収できていない。"
+        incident = accepted(recovery="none", recovery_note=copy)
+        confirmed(incident, state=copy, **WORDS)
+        at_account(office, changed(incident, "2名分", recovery="all"))
+        office.click(PRESS, status=422, state=f"全て回収しました。{copy}")
+        assert "state" in marked_boxes(office)
 
     def test_a_tick_does_not_outlast_a_further_change(self, office):
         incident = accepted(recovery="none")

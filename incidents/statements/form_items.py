@@ -158,9 +158,12 @@ def _facilities(statement: Statement) -> str:
 
 
 def _issued_before(statement: Statement) -> list[Statement]:
-    """Return the incident's other documents that had been sent by the statement's date, oldest first."""
+    """Return the incident's other documents that had been sent by the statement's date, oldest first.
+
+    Cancelled ones are included. Of those issued on the statement's own day of issue, only the ones created before it
+    are.
+    """
     others = [row for row in _sent_by(statement.incident, statement.paper_day) if row.pk != statement.pk]
-    # Among documents issued on the same day, keep only those created before this one.
     return [row for row in others if not (row.issued_on == statement.issued_on and row.pk > statement.pk)]
 
 

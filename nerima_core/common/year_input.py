@@ -52,7 +52,7 @@ class RequestedYear(NamedTuple):
 def requested_year(text: str, today: date) -> RequestedYear:
     """Parse a requested fiscal year.
 
-    The result has an error instead if the text is invalid or the year has not begun.
+    The result has an error instead if the text is invalid or the year has not begun, and neither for blank text.
     """
     if not text.strip():
         return RequestedYear()

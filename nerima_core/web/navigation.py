@@ -50,7 +50,10 @@ def menu_position_of(route: str, roles: frozenset[str], off: frozenset[str] = fr
 
 @lru_cache(maxsize=512)
 def rendered_menu(roles: frozenset[str], off: frozenset[str], current: str, count: int | None) -> str:
-    """Return the main menu's HTML, cached per combination of arguments. If `count` is None, the page fetches it."""
+    """Return the main menu's HTML, cached per combination of arguments.
+
+    `count` is the number of the user's to-dos for the badge. If it is None, the page fetches it later.
+    """
 
     def links(pages: tuple[str, ...]) -> list[tuple[str, str, bool]]:
         return [(PAGES[page].short or PAGES[page].label, _url(page, roles), page == current) for page in pages]

@@ -121,9 +121,9 @@ def end_own_letter(layout: SheetLayout, *, actor: Actor, on: date) -> SheetLayou
 
 
 def _locked_versions(code: str) -> list[SheetLayout]:
-    """Lock and return all versions of the layout with this code.
+    """Lock the existing versions of the layout with this code, then read all its versions again and return them.
 
-    They are read twice, because the locking query misses a version that was added while it waited for the lock.
+    The locking query alone would miss a version that was added while it waited for the lock.
     """
     versions = SheetLayout.objects.filter(code=code)
     list(versions.select_for_update())

@@ -47,6 +47,7 @@ _READ_AFTER = timedelta(days=6)
 def load_demo(ward: str, *, in_background: bool = False) -> None:
     """Load the demo ward's real documents and its samples in one transaction, then run `finish`.
 
+    `finish` issues last year's annual report, and verifies and indexes the audit trail.
     A ward without a fixture of samples gets neither samples nor `finish`. With `in_background`, the worker runs
     `finish` and prints the PDFs of issued documents. Raises DatabaseFilled if the database is not empty.
     """

@@ -47,7 +47,7 @@ from registry.filing.states import UNDECIDED
 
 
 class NotTransferable(DomainError):
-    """Raised when a transfer cannot be recorded or completed. The message says why."""
+    """Raised when an activity's transfer to another department (移管) cannot be recorded or completed."""
 
 
 @dataclass(frozen=True)

@@ -177,9 +177,10 @@ class ApproveRenewalView(PaperApprovalMixin, ActionView):
         return {"version": yearly_contracts.batch_version_token(self.object, self.lines)}
 
     def respond_stale(self, stale: StalePage) -> HttpResponse:
-        """Respond to a stale approval page, also listing changes in the excluded contracts and in the new sheets.
+        """Reject the approval of a yearly contract renewal (年度更新) whose page is out of date, and list the changes.
 
-        Both are computed, so the audit trail does not contain them.
+        This adds the changes in which contracts are excluded and in their new sheets. Both are computed, so the audit
+        trail does not contain them.
         """
         seen = {part.partition(".")[0]: part for part in self.request.POST.get("version", "").split("-")[1:]}
         coming, found = yearly_contracts.changes_of(self.lines, self.today), []

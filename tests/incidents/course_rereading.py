@@ -17,7 +17,7 @@ WORDS = {
     "typed": STORY,
     "remarks": (*STORY, "cause", "secondary_damage"),
     "recoverynote": OUTCOME,
-    "secondarydamagenote": ("secondary_damage", "leakage"),
+    "secondarydamagenote": ("secondary_damage", "leakage", "recovery"),
     "actornote": ("actor",),
     "cause": ("actor", "occurred_on"),
     "event": ("occurred_on",),
@@ -29,7 +29,7 @@ PARTS = {
     "state": (*OUTCOME, "recovery_note"),
     "cause": ("cause", "occurred_on"),
     "course": ("occurred_on",),
-    "damage_note": ("secondary_damage", "secondary_damage_note"),
+    "damage_note": ("secondary_damage", "secondary_damage_note", "recovery"),
     "actor_note": ("actor", "actor_note"),
 }
 REREADINGS = ("outdated report is refused", "outdated account is refused", "ticked report leaves")

@@ -116,6 +116,11 @@ class TestReport:
             ({}, {"data_items": "氏名、住所"}, "overview"),
             ({"recovery": ""}, {"recovery": "all"}, "overview"),
             (
+                {"secondary_damage": "none", "secondary_damage_note": "戻っていないため、広まるおそれがある。"},
+                {"recovery": "all", "summary": "紛失した。"},
+                "secondary_damage",
+            ),
+            (
                 {"recovery_note": "柳沢千鶴子宅を訪ねたが、1枚も回収できていない。"},
                 {
                     "recovery": "all",

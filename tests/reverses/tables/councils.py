@@ -18,6 +18,8 @@ from tests.reverses.ward import DAY
 NEXT_DAY = DAY + timedelta(days=30)
 OPENS, ENDS = time(8), time(8, 30)
 
+PRESENTER = {"Presenter gained * name=収納課": "it is a part of the removed item, and is read only through that"}
+
 
 @start(accepted)
 def term(w):
@@ -135,7 +137,10 @@ MEETINGS = [
         meeting,
         put_on_agenda,
         remove_item,
-        stays={"AgendaBlock gained * heading=諮問 *": "the block made for the first 諮問 stays for the next"},
+        stays={
+            "AgendaBlock gained * heading=諮問 *": "the block made for the first 諮問 stays for the next",
+            **PRESENTER,
+        },
     ),
     Pair(
         "add_carried_items",
@@ -280,6 +285,7 @@ FOLLOW_UPS = [
         followup_answered,
         bring_answer,
         remove_item,
+        stays=PRESENTER,
         logged_as={"bring_matter": "add_agenda_item"},
     ),
     Pair(

@@ -113,15 +113,7 @@ PAIRS = [
         lambda w: import_minutes(w.stored, actor=w.secretary).meeting,
         strike(strike_outs.IMPORTED_MEETING),
         stays_again=parts(
-            "AgendaBlock",
-            "AgendaItem",
-            "Attendance",
-            "Presence",
-            "Chairing",
-            "Outcome",
-            "Minutes",
-            "Utterance",
-            "Presenter",
+            "AgendaBlock", "AgendaItem", "Attendance", "Presence", "Chairing", "Outcome", "Minutes", "Utterance"
         ),
         logged_as={"confirm_minutes_import": "import_minutes"},
     ),

@@ -509,6 +509,7 @@ class IncidentSteps(Sending, Course):
             "answer_duties": lambda: self.answer_duties(case, DutyReply.NO),
             "edit_incident": lambda: self.enter_what_is_unknown(case),
             "complete_statement": lambda: self.redraft_and_issue(self.papers().get(pk=row), hasty),
+            "issue_statement": lambda: self.redraft_and_issue(self.papers().get(pk=row), hasty),
             "close_incident": lambda: reporting.close_incident(
                 case, measures="研修を行う。", due_on=self.today, **self.by
             ),

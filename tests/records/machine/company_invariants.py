@@ -5,7 +5,7 @@ from registry.records.contracts.inspections import next_inspections
 from registry.records.contracts.services.supervision import company_entries
 from registry.records.models import OutsourcingVersion
 from registry.records.partners.periods import periods_of
-from tests.records.machine.company_steps import WINNER
+from tests.records.machine.proposal_steps import WINNER
 
 
 def are_two_companies(name, other):

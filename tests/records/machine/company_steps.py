@@ -12,10 +12,8 @@ from registry.records.proposals.services.routes import offered_routes
 from registry.records.sheets.kinds import OUTSOURCING
 from registry.records.states import Route
 from tests.records.factories import OUTSOURCING_VALUES
-from tests.records.machine.proposal_steps import draft_change, is_latest, period
+from tests.records.machine.proposal_steps import WINNER, draft_change, is_latest, period
 from tests.records.machine.steps import step
-
-WINNER = "落札した事業者"
 
 
 @transaction.atomic

@@ -22,6 +22,8 @@ from tests.records.machine.steps import REASON, by, plain, result, step
 from tests.records.machine.ward import TODAY, written
 from tests.records.paper_factories import layout
 
+WINNER = "落札した事業者"
+
 WITHDRAW = by(steps.withdraw_proposal, result)
 DRAFTED, SUBMITTED, ACCEPTED = ["create_proposal"], ["approve_proposal"], ["accept_proposal"]
 
@@ -390,9 +392,19 @@ plain(consents.undo_consent_withdrawal, "uses", when=lambda rows, use: use.conse
 # Partners
 
 
-@step("partners", when=lambda rows, one: not one.successor_id, weight=0.4, undo=by(successions.undo_partner_succession))
+def is_no_winner(rows, partner):
+    """The invariants recognise a winner's facts by its name, so a winner is never renamed or merged."""
+    return WINNER not in partner.name
+
+
+@step(
+    "partners",
+    when=lambda rows, one: not one.successor_id and is_no_winner(rows, one),
+    weight=0.4,
+    undo=by(successions.undo_partner_succession),
+)
 def succeed_partner(ward, partner):
-    successor = ward.one_of(*(one for one in ward.rows.partners if one != partner))
+    successor = ward.one_of(*(one for one in ward.rows.partners if one != partner and is_no_winner(ward.rows, one)))
     return partial(successions.succeed_partner, partner, successor=successor, on=ward.day(), reason=REASON)
 
 
@@ -409,7 +421,7 @@ def old_name(partner, renamed):
     return partial(successions.undo_partner_rename, renamed, reason=REASON, lock=renamed.lock)
 
 
-@step("partners", action="rename_partner", weight=0.3, undo=old_name)
+@step("partners", action="rename_partner", when=is_no_winner, weight=0.3, undo=old_name)
 def edit_partner(ward, partner):
     return partial(
         partners.edit_partner, partner, values={"name": ward.word("見本商事")}, lock=partner.lock, on=ward.today

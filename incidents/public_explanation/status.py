@@ -15,7 +15,7 @@ from incidents.public_explanation.audience_texts import only_adds
 from incidents.public_explanation.facts import MEASURES, IncidentRows, facts_in, sources_of
 from incidents.public_explanation.versions import LABELS, PublicExplanation
 from incidents.rereading.account_marks import outdated_parts
-from nerima_core.common.request_cache import request_cached
+from nerima_core.common.request_cache import remember, request_cached
 from nerima_core.history.errors import DomainError
 from nerima_core.history.fact_snapshots import ChangedFact
 
@@ -140,6 +140,8 @@ def explanation_status(incident: Incident) -> ExplanationStatus:
 def with_unready_explanation(incidents: Sequence[Incident]) -> list[Incident]:
     """Return the incidents whose public explanation is not ready for publication."""
     standings = explanation_statuses(incidents)
+    for incident in incidents:
+        remember(explanation_status, standings[incident.pk], incident)
     return [incident for incident in incidents if not standings[incident.pk].is_ready()]
 
 

@@ -110,7 +110,7 @@ def confirm_accounts(request: SignedInRequest) -> HttpResponse:
     today = timezone.localdate()
     label, back, incidents = _chosen(request)
     waiting = with_unready_explanation(
-        list(rules.permitted(incidents.select_related("kind"), request.user, "confirm_account"))
+        list(rules.permitted(incidents.select_related("kind", "department"), request.user, "confirm_account"))
     )
     sent = request.POST if request.method == "POST" else None
     shown = [row for row in waiting if sent is None or f"{row.pk}-seen" in sent][:_MOST_AT_ONCE]

@@ -19,6 +19,7 @@ from django.utils import timezone
 
 from nerima_core.exchange.batches import start
 from nerima_core.history.write_context import SYSTEM
+from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.models import UNFINISHED, Job, JobState
 from nerima_core.notices.services import tell
 from nerima_core.organization import demo
@@ -167,10 +168,10 @@ def test_the_served_ward_does_a_job_is_still_read_when_no_file_can_grow_and_ends
 @pytest.mark.django_db(transaction=True)
 def test_the_worker_is_started_again_when_it_dies_and_does_not_outlive_a_server_that_is_killed(officer, used_folder):
     with served(used_folder, end=signal.SIGKILL):
-        tell(officer, "the first letter")
+        tell(officer, mailable("the first letter"))
         eventually(lambda: "the first letter" in letters(used_folder))
         os.kill(worker_of(used_folder), signal.SIGKILL)
-        tell(officer, "the second letter")
+        tell(officer, mailable("the second letter"))
         eventually(lambda: "the second letter" in letters(used_folder))
     eventually(lambda: not processes_of(used_folder))
 

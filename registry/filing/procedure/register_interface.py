@@ -9,6 +9,7 @@ from django.db.models import Model
 from django.urls import reverse
 from django.utils import timezone
 
+from nerima_core.common.request_cache import request_cached
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.history.versions import early_end_error
@@ -273,6 +274,7 @@ class Register(Timeline):
         ended = version if hasattr(version, "abolition_reason") else getattr(version, self.identity)
         self.set_end(last, day, ended.history.filter(abolished_on=day).latest("history_id").abolition_reason, write)
 
+    @request_cached
     def last(self, version: Any) -> Any:
         """Return the latest registered version of the activity or file that `version` belongs to."""
         return self.versions(version).filter(status=Status.REGISTERED).latest("valid_from")

@@ -6,8 +6,10 @@ from typing import Any
 
 from django.forms import BaseForm
 from django.urls import URLPattern, path
+from django.utils.decorators import method_decorator
 
 from nerima_core.common.municipality import localize
+from nerima_core.common.request_cache import with_request_cache
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from nerima_core.organization.paper_approvals import works_alone
@@ -175,6 +177,7 @@ class UndoRegistrationView(RemaindersMixin, VersionStep):
         return super().page_context(form) | {"effects": corrections.registration_effects(self.register, self.object)}
 
 
+@method_decorator(with_request_cache, name="get")
 class UndoAbolitionView(RemaindersMixin, VersionStep):
     service = corrections.undo_abolition
     form_class = UndoAbolitionForm

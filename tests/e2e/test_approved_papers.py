@@ -67,6 +67,8 @@ class Office:
             self.press()
         field(self.page, "文書番号").fill(f"見本第{number}号")
         fill(self.page)
+        for tick in self.page.locator("[name=reread]:visible").all():
+            tick.check()
         if alone.count():
             follow(alone)
         else:
@@ -229,6 +231,8 @@ def test_a_contractors_ransomware_case_owes_more_when_its_count_grows(ward):
     expect(page.locator("main")).to_contain_text("未通知45,213人")
     walk.next("対外説明を見直す")
     page.locator("[name=tells_public][value=yes]").check()
+    for tick in page.locator("[name^=checked_]:visible").all():  # the texts are older than the count
+        tick.check()
     walk.next("この内容で確定")
     office.paper(fill_statement)
     assert "訂正" in office.primary  # of the public page, which still has the first count

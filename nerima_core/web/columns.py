@@ -22,6 +22,7 @@ from nerima_core.common.wareki import PartialDate
 
 Getter = str | Callable[[Any], Any]  # a dotted path of attributes, or a function of the row
 DATE, NUMBER = "num nowrap", "num r"
+UNKNOWN_LABEL = "未確認"
 ASCENDING = {"aria-sort": "ascending"}
 _SORT_ICONS = {"": "sort", "ascending": "asc", "descending": "desc"}
 
@@ -64,6 +65,8 @@ class Column:
     is_counted_together  each row has one value, so the filter panel (条件を追加) counts all such columns in one query
     expression_label  the label in conditions and counts, if they compare another value than the page shows
     has_only_choices  no row has a value outside `choices`, so a condition on another value is invalid
+    unknown  the values that mean "nobody has answered yet"; None stands for an empty cell. A choice labelled 未確認 is
+             one of them without being named. Rows with such a value are counted beside a condition on the column
     former_names  returns the column's earlier names in URLs
     group    the group under which the filter panel lists the column
     """
@@ -90,6 +93,7 @@ class Column:
     is_counted_together: bool = False
     expression_label: str = ""
     has_only_choices: bool = False
+    unknown: tuple[object, ...] = ()
     former_names: Callable[[], list[str]] = list
 
     @property
@@ -161,7 +165,7 @@ def extra_column(label: str, expression: Any, kind: ColumnKind | None = None, **
 def field_columns(model: Any, *names: str, group: str = "基本") -> list[Column]:
     """Return an on-request column for each named field of `model`. A NULL boolean is shown as unconfirmed (未確認)."""
     fields = [model._meta.get_field(name) for name in names]
-    unknown = {one: {None: "未確認"} for one in fields if one.null and one.get_internal_type() == "BooleanField"}
+    unknown = {one: {None: UNKNOWN_LABEL} for one in fields if one.null and one.get_internal_type() == "BooleanField"}
     return [extra_column(one.verbose_name, one.name, choices=unknown.get(one, {}), group=group) for one in fields]
 
 

@@ -64,7 +64,7 @@ def _slice_rows(rows: QuerySet | list[Any], shown: QuerySet | None, start: int, 
     from `shown` if given, which avoids repeating expensive filters. The ordering must have no ties. Unions and lists
     are sliced directly.
     """
-    if isinstance(rows, list) or rows.query.combinator:
+    if not isinstance(rows, QuerySet) or rows.query.combinator:
         return list(rows[start:end])
     read = rows if shown is None else shown
     if start + end <= total:

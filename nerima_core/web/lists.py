@@ -26,6 +26,7 @@ from nerima_core.web.facets import panels
 from nerima_core.web.facets.definitions import department_path_of
 from nerima_core.web.facets.former_names import with_current_column_names
 from nerima_core.web.facets.queries import ListQuery
+from nerima_core.web.facets.union_queries import UnionQuery
 from nerima_core.web.filters import (
     ChipFilter,
     Choices,
@@ -36,6 +37,7 @@ from nerima_core.web.filters import (
     SelectFilter,
     select_box,
 )
+from nerima_core.web.unions import Union
 
 _EXPORT_CHUNK = 500
 
@@ -106,6 +108,8 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
 
     def apply_filters(self, rows: Any, without: Sequence[str] = ()) -> Any:
         """Apply each active filter to the rows, except those named in `without`."""
+        if isinstance(rows, Union):
+            return rows.map(partial(self.apply_filters, without=without))
         for one in self.filters:
             if one.name in self.values and one.name not in without:
                 rows = getattr(self, f"filter_{one.name}", one.apply)(rows, self.values[one.name])
@@ -117,7 +121,7 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         return rows.filter(rows.model.owned_by(departments) | rows.model.provided_by(departments))
 
     def get_rows(self) -> Any:
-        """Return the rows after the view's filters and default ordering, as a queryset or a list."""
+        """Return the rows after the view's filters and default ordering, as a queryset, a `Union` or a list."""
         rows = self.filter_queryset(self.get_queryset())
         return rows.order_by(*self.ordering) if self.ordering else rows
 
@@ -128,7 +132,7 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         every = [*columns, *self._department_columns(rows, columns)]
         # Replace old column names in the request itself, because the page's links and its export read it too.
         self.request.GET = with_current_column_names(self.request.GET, every)  # type: ignore[assignment]
-        return ListQuery(self.request.GET, every, rows, self)
+        return (UnionQuery if isinstance(rows, Union) else ListQuery)(self.request.GET, every, rows, self)
 
     @cached_property
     def listed(self) -> Any:
@@ -242,9 +246,7 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         return frame | offer | {"columns": replace(offer["columns"], extra=more), "column_sets": sets}
 
     def _count_whole(self) -> int | None:
-        if not self.query.conditions:
-            return None
-        return self.query.rows.count() if isinstance(self.query.rows, QuerySet) else len(self.query.rows)
+        return self.query.count({}) if self.query.conditions else None
 
     def _caption(self) -> str:
         """Return the table's caption.

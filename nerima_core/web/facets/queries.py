@@ -2,11 +2,12 @@
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
+from itertools import product
 from typing import Any
 
-from django.db.models import CharField, Count, F, QuerySet, Value
+from django.db.models import CharField, Count, F, Model, QuerySet, Value
 from django.db.models.functions import Cast, Concat, StrIndex
 from django.http import QueryDict
 from django.utils.functional import cached_property
@@ -111,7 +112,7 @@ class ListQuery:
             }
         return self._values[name]
 
-    def _keys(self, conditions: dict[str, Condition]) -> list[Any]:
+    def _keys(self, conditions: Mapping[str, Condition]) -> list[Any]:
         columns = [(condition, self._computed_values(name)) for name, condition in conditions.items()]
         return [key for key in self._loaded if all(condition.holds(values[key]) for condition, values in columns)]
 
@@ -135,13 +136,9 @@ class ListQuery:
         rows, keys = list(self.rows), self._keys(self.conditions)
         return [rows[key] for key in (self._in_order(keys) if self.sorted_by else keys)]
 
-    def _filtered(self, conditions: dict[str, Condition]) -> Any:
-        rows, computed = self.rows, {}
-        for at, (name, condition) in enumerate(conditions.items()):
-            if condition.facet.expression is None:
-                computed[name] = condition
-            else:
-                rows = rows.alias(**{f"facet_{at}": condition.facet.expression}).filter(condition.as_q(f"facet_{at}"))
+    def _filtered(self, conditions: Mapping[str, Condition]) -> Any:
+        computed = {name: one for name, one in conditions.items() if one.facet.expression is None}
+        rows = narrowed(self.rows, [one for name, one in conditions.items() if name not in computed])
         return rows.filter(pk__in=self._keys(computed)) if computed else rows
 
     def sort(self, rows: Any) -> Any:
@@ -162,39 +159,56 @@ class ListQuery:
             first = named.desc(nulls_last=True) if self.is_descending else named.asc(nulls_last=True)
         return rows.order_by(first, *(rows.query.order_by or rows.model._meta.ordering), "pk")
 
+    # The counts
+
+    def count(self, conditions: Mapping[str, Condition] | None = None) -> int:
+        """Count the rows that meet `conditions`, by default those of the query string."""
+        conditions = self.conditions if conditions is None else conditions
+        if self._is_stored:
+            return int(self._filtered(conditions).count())
+        return len(self._keys(conditions) if conditions else self.rows)
+
+    def groups(self, *names: str, conditions: Mapping[str, Condition] | None = None) -> Counter[tuple[str, ...]]:
+        """Count the rows that meet `conditions` (by default those of the query string) by their tokens in the columns.
+
+        A row with several choices in a column is counted under each.
+        """
+        facets = [self.facet(name) for name in names]
+        found: Counter[tuple[str, ...]] = Counter()
+        for *values, count in self._grouped(names, self.conditions if conditions is None else conditions):
+            for tokens in product(*map(Facet.tokens, facets, values, strict=True)):
+                found[tokens] += count
+        return +found
+
     def counts(self, name: str, *, without_own: bool = False) -> Counter[str]:
         """Count the filtered rows by their value (token) in the column `name`.
 
         With `without_own`, the condition on that column itself is ignored.
         """
-        facet = self.facet(name)
-        conditions = {other: one for other, one in self.conditions.items() if other != name or not without_own}
-        if facet.expression is None:
-            keys = (
-                self._filtered(conditions).values_list("pk", flat=True) if self._is_stored else self._keys(conditions)
-            )
-            values = self._computed_values(name)
-            return Counter(facet.token(values[key]) for key in keys if key in values)
-        if without_own and facet.column.is_counted_together and name not in self.conditions:
+        if without_own and self.offered[name].is_counted_together and name not in self.conditions:
             return self._joint_counts[name]
-        groups = self._filtered(conditions).order_by().values(facet_value=facet.expression)
-        found: Counter[str] = Counter()
-        for group in groups.annotate(facet_count=Count("pk", distinct=True)):
-            for token in facet.tokens(group["facet_value"]):
-                found[token] += group["facet_count"]
-        return found
+        conditions = {other: one for other, one in self.conditions.items() if other != name or not without_own}
+        return Counter({token: count for (token,), count in self.groups(name, conditions=conditions).items()})
 
     @cached_property
     def _joint_counts(self) -> dict[str, Counter[str]]:
-        facets = [self.facet(name) for name, column in self.offered.items() if column.is_counted_together]
-        expressions = {f"facet_value_{index}": facet.expression for index, facet in enumerate(facets)}
-        groups = self._filtered(self.conditions).order_by().values(**expressions)
-        found: dict[str, Counter[str]] = {facet.column.name: Counter() for facet in facets}
-        for group in groups.annotate(facet_count=Count("pk", distinct=True)):
-            for facet, alias in zip(facets, expressions, strict=True):
-                for token in facet.tokens(group[alias]):
-                    found[facet.column.name][token] += group["facet_count"]
+        found = {name: Counter[str]() for name, column in self.offered.items() if column.is_counted_together}
+        for *values, count in self._grouped(list(found), self.conditions):
+            for name, value in zip(found, values, strict=True):
+                found[name] += Counter(dict.fromkeys(self.facet(name).tokens(value), count))
         return found
+
+    def _grouped(self, names: Sequence[str], conditions: Mapping[str, Condition]) -> Iterable[Sequence[Any]]:
+        """Return groups of rows, each as its values in the columns followed by its size. Values may repeat."""
+        stored = [name for name in names if self.facet(name).expression is not None]
+        if len(stored) == len(names):
+            return grouped_values(self._filtered(conditions), [self.facet(name) for name in names])
+        columns = {name: self._computed_values(name) for name in names if name not in stored}
+        if self._is_stored:
+            cells = cell_values(self._filtered(conditions), [self.facet(name) for name in stored])
+            columns |= {name: {pk: values[at] for pk, values in cells.items()} for at, name in enumerate(stored)}
+        keys = [pk for pk in cells if pk in self._loaded] if self._is_stored else self._keys(conditions)
+        return [(*(columns[name][key] for name in names), 1) for key in keys]
 
     # The columns
 
@@ -215,18 +229,43 @@ class ListQuery:
 
         The values of columns that have only an expression are fetched in one query.
         """
-        facets = [self.facet(column.name) for column in self.shown if not column.value]
-        if not facets:
+        names = [column.name for column in self.shown if not column.value]
+        if not names:
             return self.shown
-        rows = self._filtered(self.conditions) if page is None else self.rows.filter(pk__in=[row.pk for row in page])
-        named = {f"cell_{at}": facet.expression for at, facet in enumerate(facets)}
-        found = {one["facet_key"]: one for one in rows.order_by().values(facet_key=F("pk"), **named)}
+        found, blank = self._cells(names, page), [None] * len(names)
 
-        def filled(facet: Facet, name: str) -> Column:
-            return replace(facet.column, value=lambda row: facet.shown(found.get(row.pk, {}).get(name)))
+        def filled(facet: Facet, at: int) -> Column:
+            return replace(facet.column, value=lambda row: facet.shown(found.get(self._key_of(row), blank)[at]))
 
-        ready = {facet.column.name: filled(facet, name) for facet, name in zip(facets, named, strict=True)}
+        ready = {name: filled(self.facet(name), at) for at, name in enumerate(names)}
         return [ready.get(column.name, column) for column in self.shown]
+
+    def _cells(self, names: Sequence[str], page: Sequence[Any] | None) -> dict[object, Sequence[object]]:
+        rows = self._filtered(self.conditions) if page is None else self.rows.filter(pk__in=[row.pk for row in page])
+        return cell_values(rows, [self.facet(name) for name in names])
+
+    def _key_of(self, row: Model) -> object:
+        return row.pk
+
+
+def narrowed(rows: QuerySet, conditions: Iterable[Condition]) -> QuerySet:
+    """Return the rows that meet all the conditions, each of which is on a column with an expression."""
+    for at, condition in enumerate(conditions):
+        rows = rows.alias(**{f"facet_{at}": condition.facet.expression}).filter(condition.as_q(f"facet_{at}"))
+    return rows
+
+
+def grouped_values(rows: QuerySet, facets: Sequence[Facet]) -> Iterable[Sequence[object]]:
+    """Return each combination of the rows' values in the columns, followed by its number of rows."""
+    named = {f"facet_value_{at}": facet.expression for at, facet in enumerate(facets)}
+    groups = rows.order_by().values(**named).annotate(facet_count=Count("pk", distinct=True))
+    return groups.values_list(*named, "facet_count")
+
+
+def cell_values(rows: QuerySet, facets: Sequence[Facet]) -> dict[object, Sequence[object]]:
+    """Return a dict from each row's primary key to its values in the columns."""
+    named = {f"cell_{at}": facet.expression for at, facet in enumerate(facets)}
+    return {pk: values for pk, *values in rows.order_by().annotate(**named).values_list("pk", *named)}
 
 
 def _is_one_value(condition: Condition) -> bool:

@@ -60,13 +60,14 @@ def offered(proposal):
 @pytest.mark.parametrize("code", KINDS)
 def test_no_check_is_passed_on_a_choice_that_is_unconfirmed(code):
     record = the_record(draft(KINDS[code], **KNOWN))
-    answer(record, **{one.key: "no" for one in question_definitions.questions_of(record) if one.when == "sheet"})
+    answer(record, **{one.key: "no" for one in question_definitions.questions_of(record) if "no" in one.choices})
     assert waiting(record.proposal) == {}
     for question in (one for one in question_definitions.questions_of(record) if one.choices):
         assert question.check in RULES or not question.settles
         with rolled_back():
             answer(record, **{question.key: "unconfirmed"})
-            assert waiting(record.proposal) == {name: [question.label] for name in ("K12", question.check) if name}
+            checks = () if question.may_stay_blank([record]) else ("K12", question.check)
+            assert waiting(record.proposal) == {name: [question.label] for name in checks if name}
 
 
 def test_nor_on_what_is_typed_or_left_open():

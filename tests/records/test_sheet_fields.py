@@ -18,7 +18,7 @@ OF_THE_PROCEDURE = {
     "council_date", "consultation_number", "change_council_date", "change_consultation_number", "confirmation",
     "confirmation_note", "answers", "partner", "criterion", "last_inspected_on", "corrected_names",
     "partner_turn", "may_name_partner", "updates_partner", "prints_partner_start",
-    "period_began", "change_kind",
+    "period_began", "change_kind", "printed_answers", "custom_values",
 }  # fmt: skip
 RESOURCES = [
     record_tables.LinkageResource,

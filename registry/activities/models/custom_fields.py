@@ -36,18 +36,23 @@ class OptionsField(models.JSONField):
 
 
 class CustomField(TrackedModel):
-    """A custom field (独自項目) that the municipality has added to its activities or its files."""
+    """A custom field (独自項目) that the municipality has added to its activities, its files or a kind of record."""
 
     class Register(models.TextChoices):
         ACTIVITY = "activity", "業務登録"
         FILE = "file", "個人情報ファイル"
+        # These values are the codes of the kinds of record.
+        OUTSOURCING = "outsourcing", "外部委託記録票"
+        OUT_OF_PURPOSE = "out-of-purpose", "目的外利用記録票"
+        PROVISION = "provision", "外部提供記録票"
+        LINKAGE = "linkage", "電算結合記録票"
 
     class Kind(models.TextChoices):
         TEXT = "text", "文字を入力"
         SINGLE = "single", "1つを選択"
         MULTIPLE = "multiple", "複数を選択"
 
-    register = models.CharField("台帳", max_length=12, choices=Register)
+    register = models.CharField("台帳", max_length=16, choices=Register)
     label = models.CharField("項目名", max_length=LONGEST_LABEL)
     kind = models.CharField("入力方法", max_length=12, choices=Kind)
     options = OptionsField("選択肢", default=list, blank=True)

@@ -103,6 +103,7 @@ class PageForm:
         fills_earlier: bool = False,
     ) -> None:
         self.record, self.questions = record, questions
+        self._sheets = [record, *records]
         self.choices = [one for one in questions if one.choices]
         self._fields = {question: _shown_fields(question, record, cell, only) for question in questions}
         self.names = _form_names(field for fields in self._fields.values() for field in fields)
@@ -126,7 +127,7 @@ class PageForm:
         for question in self.choices:
             self._offer(question)
         self._drop_contrary_choices(records)
-        required = [question.key for question in self.choices if question.required]
+        required = [question.key for question in self.choices if self._is_required(question)]
         form.needed = form.needed - {*targets} | {"activity", "volume", *required}
         self.fills_earlier = fills_earlier
         self.alone = _unshared_questions(data, questions)
@@ -149,6 +150,9 @@ class PageForm:
         self._propose_responsible()
         if "kinds" in self.names:
             form["kinds"].help_text += suggestion_note(getattr(record, "items", ""), form.initial["kinds"])
+
+    def _is_required(self, question: Question) -> bool:
+        return question.required and not question.may_stay_blank(self._sheets)
 
     def _offer_activities(self) -> None:
         if "activity" in self.names:
@@ -260,7 +264,7 @@ class PageForm:
     def _offer(self, question: Question) -> None:
         answer = [code for code in question.answer(self.record) if code != stored_answers.LEFT_OPEN]
         answer = [stored_answers.UNCONFIRMED] if answer == [stored_answers.UNPRINTED] else answer
-        labels = {code: one.label for code, one in question.choices.items()} | stored_answers.EXTRA_CHOICES
+        labels = question.choice_labels
         own, ticked = question.own_words(answer), [one if one in labels else stored_answers.OTHER for one in answer]
         self.form.fields[question.key] = (forms.MultipleChoiceField if question.multiple else forms.ChoiceField)(
             label=question.label,
@@ -305,7 +309,7 @@ class PageForm:
         if "partner_name" in names and partner_questions.FIELD in form.fields:
             fields.insert(0, form[partner_questions.FIELD])
         more = [form[field.name] for field in shown if field.is_folded]
-        other = form[f"{question.key}_other"] if question.choices else None
+        other = form[f"{question.key}_other"] if question.choices and question.has_other else None
         block = Block(question, self._word(question, fields), fields, more, other)
         return self._with_provider(block) if question.key == "provider" else block
 
@@ -351,6 +355,8 @@ class PageForm:
         self.typed = copy(self.record)
         for name, value in self.values.items():
             setattr(self.typed, name, value)
+        if cloud := form.cleaned_data.get("cloud"):  # it decides whether 保存先 is asked
+            self.typed.answers = stored_answers.read(self.record.answers) | {"cloud": [cloud]}
         self.answers = {
             question: self._answer(question, is_strict)
             for question in question_definitions.in_written_order(self.record, self.choices)
@@ -402,10 +408,12 @@ class PageForm:
             self.form.add_error(other, "「その他」の内容を入力してください。")
         elif alone and len(ticked) > 1:
             self.form.add_error(question.key, f"「{alone}」は、他の選択肢と同時には選択できません。")
-        elif is_strict and not ticked and question.required:
+        elif is_strict and not ticked and self._is_required(question):
             self.form.add_error(
                 question.key, "選択してください。" if question.key == "makes_file" else stored_answers.CHOOSE
             )
+        elif not ticked and question.may_stay_blank(self._sheets):
+            return []
         elif not ticked and (is_strict or question.answer(self.record) == [stored_answers.LEFT_OPEN]):
             return [stored_answers.LEFT_OPEN]
         elif ticked == [stored_answers.UNCONFIRMED] and question.cell:

@@ -23,12 +23,27 @@ class Question(interview.Question):
     settles: Sequence[str] = ()
     check: str = ""
     cell: str = ""
+    column: str = ""
     multiple: bool = False
     alone: Sequence[str] = ()
     by_partner: Sequence[str] = ()
     required: bool = False
+    optional: bool = False
+    has_other: bool = True
     separable: bool = False
     per_filing: bool = False
+    per_partner: bool = False
+
+    @property
+    def heading(self) -> str:
+        """The heading of the question's column in lists and files."""
+        return self.column or self.label
+
+    @property
+    def choice_labels(self) -> dict[str, str]:
+        """The labels of all answers that the question offers, by code, with その他 and 未確認 last."""
+        labels = {code: one.label for code, one in self.choices.items()} | stored_answers.EXTRA_CHOICES
+        return {code: label for code, label in labels.items() if self.has_other or code != stored_answers.OTHER}
 
     @property
     def required_kinds(self) -> set[str]:
@@ -40,6 +55,10 @@ class Question(interview.Question):
         `records`.
         """
         return any(map(features.is_on, self.required_kinds - {kind_of(one).code for one in records}))
+
+    def may_stay_blank(self, records: Iterable[RecordVersion]) -> bool:
+        """Return whether the question is optional in a proposal with these records, so that nothing waits for it."""
+        return self.optional and not self.may_require_another_sheet(records)
 
     def names(self, record: RecordVersion) -> list[str]:
         """Return the names of the fields that this question asks for on the record's kind of sheet."""
@@ -99,7 +118,10 @@ class Question(interview.Question):
         """
         if not self.choices:
             return []
-        saved = stored_answers.read(record.answers).get(self.key, [])
+        stored = stored_answers.read(record.answers)
+        if self.when == "cloud" and stored.get("cloud") == ["no"]:
+            return []
+        saved = stored.get(self.key, [])
         lines = getattr(record, self.target(record), "").splitlines()
         written = [code for code, one in self.choices.items() if one.sentence and localize(one.sentence) in lines]
         return saved if {*written} <= {*saved} else written
@@ -162,10 +184,11 @@ def answers_in_cell(record: RecordVersion, cell: str) -> str:
     A record that terminates another (終了) prints that record's answers.
     """
     asked = (one for one in questions_for(kind_of(record).code) if one.cell == cell)
+    printed = {one.key: record.printed_answers.get(one.key, one.answer(record)) for one in asked}
     return "、".join(
-        one.words(record)
-        for one in asked
-        if one.answer(record) not in ([], [stored_answers.LEFT_OPEN], [stored_answers.UNPRINTED])
+        stored_answers.words(key, answer)
+        for key, answer in printed.items()
+        if answer not in ([], [stored_answers.LEFT_OPEN], [stored_answers.UNPRINTED])
     )
 
 

@@ -30,6 +30,7 @@ def found_by(rule: str, record: RecordVersion) -> tuple[str, ...]:
 
 _CONDITIONS: dict[str, Callable[[RecordVersion], bool]] = {
     "change": lambda record: record.is_change,
+    "cloud": lambda record: questions()["cloud"].answer(record) == ["yes"],
     "duty": lambda record: record.is_change or kind_of(record) is OUTSOURCING,
     "fixed_term": may_be_repeated,
     "open_term": lambda record: not (getattr(record, "period_to", None) or getattr(record, "contract_to", None)),
@@ -102,6 +103,8 @@ def _is_answered_by(record: RecordVersion, earlier: RecordVersion, question: Que
 
     A partial answer is not enough: a contract takes its first day from a linkage, but is still asked for its last.
     """
+    if question.when == "cloud" and not applies(question, record, ()):  # it can only open under its parent question
+        return _is_answered_by(record, earlier, questions()["cloud"])
     if not shares_answer(record, earlier, question):
         return False
     if type(record) is type(earlier):
@@ -150,7 +153,7 @@ def _has_open_questions(record: RecordVersion, records: Sequence[RecordVersion])
     return any(
         missing.intersection(question.names(record)) or (question.choices and not question.answer(record))
         for question in questions_left(record, records)
-        if applies(question, record, records)
+        if applies(question, record, records) and not question.may_stay_blank(records)
     )
 
 

@@ -60,12 +60,13 @@ def unconfirmed_of(record: RecordVersion, records: Sequence[RecordVersion]) -> l
     checks: dict[str, str] = {}  # field name to check code
     for question in questions_of(record):
         checks |= dict.fromkeys(question.names(record), question.check)
+        if question.may_stay_blank(records):
+            continue
         answer = question.answer(record)
         typed = question.own_words(answer)
         own |= {typed, question.other_line(answer)}
-        is_skipped = (
-            question.when == "sheet" and record.answers and not answer and question.may_require_another_sheet(records)
-        )
+        is_for_a_sheet = (question.when == "sheet" or question.optional) and question.may_require_another_sheet(records)
+        is_skipped = is_for_a_sheet and record.answers and not answer
         if is_skipped or stored_answers.UNKNOWN.intersection(answer) or has_unconfirmed_sentence(typed):
             found.append(Unconfirmed(question.label, question.check, question_url(record, question=question.key)))
     for name in kind.editable:

@@ -8,7 +8,7 @@ from nerima_core.common.validators import long_text
 from nerima_core.history.models import TrackedModel
 from nerima_core.history.versions import VersionQuerySet
 from registry.records.models.outsourcings import Outsourcing
-from registry.records.models.parts import BACKWARDS_WORDS, WithPartner
+from registry.records.models.parts import BACKWARDS_WORDS, WithPartner, WithSystem
 from registry.records.models.record_versions import (
     RecordVersion,
     decided_has_day,
@@ -34,7 +34,7 @@ class Linkage(TrackedModel):
         return f"電算結合{self.pk}"
 
 
-class LinkageVersion(WithPartner, RecordVersion):
+class LinkageVersion(WithPartner, WithSystem, RecordVersion):
     """電算結合記録票 (第5号様式), fields in the order of the sheet (domain §1.7)."""
 
     IDENTITY = "linkage"

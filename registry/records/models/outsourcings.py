@@ -7,7 +7,7 @@ from nerima_core.common.row_fields import RowsField
 from nerima_core.common.validators import long_text
 from nerima_core.history.models import TrackedModel
 from nerima_core.history.versions import VersionQuerySet
-from registry.records.models.parts import SUBCONTRACTS, WithPartner, WithPeriod, period_constraints
+from registry.records.models.parts import SUBCONTRACTS, WithPartner, WithPeriod, WithSystem, period_constraints
 from registry.records.models.record_versions import (
     RecordVersion,
     decided_has_day,
@@ -53,7 +53,7 @@ class CorrectedNamesField(models.JSONField):
         return "\n".join(f"{name}（{words[is_same]}）" for name, is_same in names.items())
 
 
-class OutsourcingVersion(WithPeriod, WithPartner, RecordVersion):
+class OutsourcingVersion(WithPeriod, WithPartner, WithSystem, RecordVersion):
     """外部委託記録票. Its fields are those of the ward's papers on outsourcing (domain §1.8, §6.4)."""
 
     IDENTITY = "outsourcing"

@@ -105,6 +105,15 @@ class WithPartner(models.Model):
         return self.partner_name.strip().startswith("未定")
 
 
+class WithSystem(models.Model):
+    """The system that a linkage or a contract uses. No sheet prints it."""
+
+    system_name = models.CharField("システムの名称", max_length=100, blank=True, default="")
+
+    class Meta:
+        abstract = True
+
+
 class WithGrounds(models.Model):
     """種別・根拠・形態: what a use for another purpose and a provision to others both tick."""
 

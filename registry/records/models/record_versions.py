@@ -18,6 +18,7 @@ from nerima_core.history.versions import VersionModel
 from nerima_core.organization.models import Department
 from nerima_core.organization.scoping import DepartmentScoped
 from registry.activities.models import Activity
+from registry.activities.models.custom_fields import CustomValuesField
 from registry.records.interview.stored_answers import AnswersField
 from registry.records.models.grounds import NumberData, SensitiveData
 from registry.records.states import SETTLED, UNDECIDED, UNDER_REVIEW, WAITING, Route, Status
@@ -75,6 +76,9 @@ class RecordVersion(DepartmentScoped, VersionModel, HasPage):
     ground_documents = RowsField("根拠文書", GROUND_DOCUMENTS)
     # The interview's choices; read them through `Question.answer`. Their sentences stand in the sheet's fields.
     answers = AnswersField("選択式の回答", default=dict, blank=True, editable=False)
+    # What the sheet goes on printing for a question that was answered after its acceptance.
+    printed_answers = AnswersField("記録票に記載する受理時の回答", default=dict, blank=True, editable=False)
+    custom_values = CustomValuesField("独自項目", default=dict, blank=True, editable=False)
     # 終了: such a version ends the one that it replaces after this day, and is itself never in force.
     ends_on = models.DateField("終了する日", null=True, blank=True)
     end_reason = models.TextField("終了の理由", blank=True, validators=[reason_text])

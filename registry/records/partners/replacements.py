@@ -186,9 +186,9 @@ def _replace_answers(
 ) -> stored_answers.Stored:
     """Return the interview `answers`, with those that fill the fields `names` replaced by the answers in `source`.
 
-    This keeps each answer together with the value that it wrote.
+    This keeps each answer together with the value that it wrote. Answers about the partner itself are replaced too.
     """
-    keys = {question.key for question in questions_of(sheet) if question.target(sheet) in names}
+    keys = {question.key for question in questions_of(sheet) if question.per_partner or question.target(sheet) in names}
     if not keys:
         return answers
     others = {key: answer for key, answer in stored_answers.read(answers).items() if key not in keys}

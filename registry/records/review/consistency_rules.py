@@ -95,5 +95,5 @@ class MissingSheets(RecordRule):
 for _code in KINDS:
     for _question in questions_for(_code):
         for _key, _choice in _question.choices.items():
-            if _choice.calls_for:
+            if _choice.calls_for not in ("", _code):
                 register(MissingSheets, KINDS[_code], _question.key, _key, KINDS[_choice.calls_for])

@@ -24,6 +24,7 @@ _LAST_DAYS = ("period_to", "linked_until")
 _OF_THE_BUSINESS = {name: (name,) for name in ("activity_number", "activity_name")}
 _OF_THE_PARTNER = {
     **{name: (name,) for name in ("partner_name", "partner_address", "onward_partners", "volume", "flow_steps")},
+    "system_name": ("system_name",),
     "items": ("items", "provided_items"),
     "provided_items": ("items",),
 }

@@ -33,6 +33,9 @@ def similar_drafts(plan: Plan) -> list[Proposal]:
     )
 
 
+_YES_NO: dict[bool | None, str] = {True: "yes", False: "no"}
+
+
 @transaction.atomic
 def start_proposal(plan: Plan, *, title: str, actor: Actor) -> Proposal:
     """Create a draft proposal from `plan`, a department's answers on which procedures it needs.
@@ -59,14 +62,10 @@ def _of_kind(kind: RecordKind, values: dict[str, Any]) -> dict[str, Any]:
 
 
 def _answers(plan: Plan, kind: RecordKind) -> dict[str, list[str]]:
-    """Return answers for a new record's questionnaire, taken from the department's earlier answers in `plan`.
-
-    A "yes" to the cloud or connection question has already added its own record, so the questionnaire does not ask it
-    again.
-    """
+    """Return answers for a new record's questionnaire, taken from the department's earlier answers in `plan`."""
     given = {
-        "cloud": plan.uses_cloud is False and "no",
-        "connects": plan.connects is False and "no",
+        "cloud": _YES_NO.get(plan.uses_cloud),
+        "connects": _YES_NO.get(plan.connects),
         "handover": plan.connects and "line",
         "persons": plan.persons != UNKNOWN and stored_answers.OTHER_TEXT_PREFIX + plan.persons.label,
     }

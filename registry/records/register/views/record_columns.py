@@ -6,7 +6,7 @@ from datetime import date, timedelta
 from functools import partial
 from typing import Any, cast
 
-from django.db.models import Case, CharField, Field, Q, Value, When
+from django.db.models import Case, CharField, Field, Value, When
 from django.db.models.functions import Cast, Coalesce, Concat, Left, NullIf
 from django.utils import timezone
 from django.utils.html import format_html, format_html_join
@@ -20,14 +20,13 @@ from nerima_core.organization.department_names import full_name_of
 from nerima_core.web.columns import Column, ColumnKind, extra_column
 from nerima_core.web.routes import link_to
 from registry.records.importing.record_keys import subject_of
+from registry.records.interview import answer_columns
 from registry.records.models import RecordVersion
-from registry.records.models.grounds import NumberData, SensitiveData
 from registry.records.models.parts import GROUND_CODES
 from registry.records.proposals import late_filings
 from registry.records.register.current_names import renamed_activity, renamed_partner
 from registry.records.register.hits import state_of
 from registry.records.register.responsible_departments import holder_name, holder_on, provider_name
-from registry.records.sheets.data_categories import UNCONFIRMED
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
 
 _DAY = cast(Field, StartTransform.output_field)
@@ -173,20 +172,12 @@ _ASKED = {
 }  # fmt: skip
 
 
-_ANSWERS = {True: "あり", False: "なし", None: UNCONFIRMED}
-
-
-def _answer(field: str, no: str) -> Case:
-    return Case(When(Q((field, no)), then=False), When(~Q((field, "")), then=True))
-
-
 def _extra(kind: RecordKind) -> list[Column]:
     columns = [
         extra_column("現在の所管課", lambda: full_name_of(holder_on(timezone.localdate())), ColumnKind.CHOICE),
         extra_column("開始年度", _first_day(kind), ColumnKind.YEAR),
         extra_column("期間の末日", "linked_until" if kind is LINKAGE else "period_to", ColumnKind.DATE),
-        extra_column("要配慮個人情報", _answer("sensitive_data", SensitiveData.NO), choices=_ANSWERS, group="個人情報"),
-        extra_column("特定個人情報", _answer("number_data", NumberData.NONE), choices=_ANSWERS, group="個人情報"),
+        *answer_columns.columns(kind),
     ]
     if kind.has_grounds:
         columns.append(Column("根拠", _grounds, kind=ColumnKind.TEXT, is_extra=True, group="内容"))

@@ -6,7 +6,7 @@ from datetime import date
 from django.utils import timezone
 
 from nerima_core.organization import features
-from registry.records.interview.question_definitions import questions_of
+from registry.records.interview.question_definitions import Question, questions_of
 from registry.records.models import RecordVersion
 from registry.records.review.checks.base import Finding, Rule, Spot
 from registry.records.review.checks.reading import Facet, Reading, sentences, text_of, told
@@ -31,9 +31,14 @@ REASONS = {
 }
 
 
+def _calling_questions(record: RecordVersion) -> list[Question]:
+    """Return the record's questions whose answer can call for a record of another kind."""
+    return [one for one in questions_of(record) if one.required_kinds - {kind_of(record).code}]
+
+
 def kinds_required_by_choices(record: RecordVersion) -> list[RecordKind]:
     """Return the other kinds of record that the choices selected in this record's questionnaire require."""
-    asked = (one for one in questions_of(record) if one.required_kinds)
+    asked = _calling_questions(record)
     chosen = (one.choices[code] for one in asked for code in one.answer(record) if code in one.choices)
     return [KINDS[one.calls_for] for one in chosen if one.calls_for]
 
@@ -45,7 +50,7 @@ def required_kinds(record: RecordVersion) -> Iterator[RecordKind]:
     the sentence is negative. `_SAID_IN` has the keywords of each kind.
     """
     yield from kinds_required_by_choices(record)
-    for question in (one for one in questions_of(record) if one.required_kinds):
+    for question in _calling_questions(record):
         answer = question.answer(record)
         if question.choices.keys().isdisjoint(answer) and _mentions_cloud_or_line(record, question.own_words(answer)):
             yield from (KINDS[code] for code in question.required_kinds)

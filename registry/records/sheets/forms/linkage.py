@@ -6,6 +6,7 @@ from nerima_core.web.forms import textarea_widget
 from registry.records.models import LinkageVersion
 from registry.records.sheets.forms.parts import PARTNER_HELP, OutsourcingField
 from registry.records.sheets.forms.records import NUMBER_BOX, RecordForm, date_boxes, typed_fields
+from registry.records.sheets.forms.system_names import SystemNameInput
 from registry.records.sheets.kinds import LINKAGE
 
 
@@ -33,6 +34,7 @@ class LinkageForm(RecordForm):
             "linkage_form": textarea_widget(3),
             "provided_items": textarea_widget(4),
             "received_items": textarea_widget(4),
+            "system_name": SystemNameInput,
             **date_boxes("linked_on", "linked_until", "changed_on"),
         }
         help_texts = PARTNER_HELP | {

@@ -10,6 +10,7 @@ from registry.records.models import OutsourcingVersion
 from registry.records.models.outsourcings import Arrangement
 from registry.records.sheets.forms.parts import PARTNER_HELP, PERIOD_HELP, PERIOD_NOTES, PeriodForm
 from registry.records.sheets.forms.records import NUMBER_BOX, RecordForm, date_boxes, typed_fields
+from registry.records.sheets.forms.system_names import SystemNameInput
 from registry.records.sheets.kinds import OUTSOURCING
 
 
@@ -36,6 +37,7 @@ class OutsourcingForm(PeriodForm, RecordForm):
             "work": textarea_widget(6),
             "items": textarea_widget(4),
             "protection": textarea_widget(4),
+            "system_name": SystemNameInput,
             **date_boxes(
                 "period_from", "period_to", "continues_from", "contract_from", "contract_to", "clauses_signed_on",
                 "return_certificate_on",

@@ -53,6 +53,7 @@ _FIELDS = (
     SheetField("sensitive_data", Owner.COUNTERPART, cell="", question="categories"),
     SheetField("number_data", Owner.COUNTERPART, cell="", question="categories"),
     SheetField("volume", Owner.COUNTERPART, cell="", question="volume"),
+    fields.SYSTEM_NAME,
     fields.FLOW_STEPS,
     fields.GROUND_DOCUMENTS,
     fields.RESPONSIBLE,

@@ -59,6 +59,7 @@ _FIELDS = (
     SheetField("number_data", Owner.COUNTERPART, cell="", question="categories"),
     SheetField("media", Owner.PLAN, cell="media", question="media_text"),
     SheetField("volume", Owner.COUNTERPART, cell="volume", question="volume"),
+    fields.SYSTEM_NAME,
     fields.FLOW_STEPS,
     SheetField("subcontracts", Owner.COMPANY, cell="subcontracts", question="subcontracting", is_folded=True),
     SheetField("contract_number", Owner.COMPANY, cell="contract", question="contract", is_folded=True),

@@ -77,13 +77,20 @@ def report_edit_conflict(form: forms.BaseForm, stale: StaleEdit, fresh: forms.Ba
 
 
 def differing_fields(form: forms.BaseForm, fresh: forms.BaseForm) -> list[Difference]:
-    """Return each field that was shown and in which the bound `form` differs from the unbound `fresh`."""
+    """Return a Difference for each field of `differing_names`."""
     return [
-        Difference(str(form[name].label), saved, typed)
+        Difference(str(form[name].label), comparable_text(_bound_field(fresh, name)), comparable_text(form[name]))
+        for name in differing_names(form, fresh)
+    ]
+
+
+def differing_names(form: forms.BaseForm, fresh: forms.BaseForm) -> list[str]:
+    """Return the name of each field that was shown and in which the bound `form` differs from the unbound `fresh`."""
+    return [
+        name
         for name in form.fields
         if name in fresh.fields and _was_shown(form, name)
-        if (saved := comparable_text(_bound_field(fresh, name))) != (typed := comparable_text(form[name]))
-        and not _is_same(form, fresh, name)
+        if comparable_text(_bound_field(fresh, name)) != comparable_text(form[name]) and not _is_same(form, fresh, name)
     ]
 
 

@@ -14,6 +14,9 @@ from django.views.decorators.http import require_safe
 
 from nerima_core.common.forms import ProjectModelForm
 from nerima_core.common.views import htmx_redirect, render_form
+from nerima_core.history.conflicts import Difference
+from nerima_core.history.errors import StaleEdit
+from nerima_core.history.form_merging import merge_saved_changes
 from nerima_core.organization import features, rules
 from nerima_core.organization.http import SignedInRequest
 from nerima_core.organization.models import Department, Role
@@ -274,11 +277,23 @@ class AnswerView(PageView, VersionView):
     def get_form(self, form_class: type[ProjectModelForm] | None = None) -> ProjectModelForm:
         form: ProjectModelForm = super().get_form(form_class)
         self.ask(form, self.object)
+        self.merge = merge_saved_changes(
+            form, self.object, self._unbound_form, fields_without_history=("activities", "keeping")
+        )
         url = url_for("answer", self.object)
         self.restored = unsaved_input_for(self.request, url).get(url, {})
         for one in filter(None, [form, self.file_form]):
             forms.restore(one, self.restored)
         return form
+
+    def _unbound_form(self, version: Version) -> BaseForm:
+        form = self.kind.form(instance=copy(version))
+        forms.ask(form, version, [block.question for block in self.blocks], is_strict=False, in_rows=True)
+        return form
+
+    def compare(self, form: BaseForm, conflict: StaleEdit) -> list[Difference]:
+        differences = super().compare(form, conflict)
+        return self.merge.conflicts or differences
 
     def perform(self, form: BaseForm) -> None:
         given = form.cleaned_data

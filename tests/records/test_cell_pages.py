@@ -73,11 +73,11 @@ def test_a_stale_edit_shows_ticked_boxes_in_the_words_of_the_form(client):
     end_transaction()
     opened = client.tokens_for(question_url(use))
     drafting.edit_record(use, values={"kinds": ["health"]}, lock=use.lock, actor=clerk)
-    typed = {"kinds": use.kinds, "sensitive_data": "no", "number_data": "none", "lock": use.lock}
+    typed = {"kinds": [*use.kinds, "health"], "sensitive_data": "no", "number_data": "none", "lock": use.lock}
     end_transaction()
     answer = send_cell(client, use, "kinds", **typed, **opened)
     shown = {(conflict.after, conflict.before) for conflict in answer.context["differences"]}
-    assert ("戸籍等事項", "心身健康") in shown
+    assert shown == {("戸籍等事項、心身健康", "心身健康")}
 
 
 def test_a_stale_edit_shows_both_versions_and_loses_neither(client, clerk, record):

@@ -17,6 +17,7 @@ from nerima_core.common.views import htmx_redirect, render_form
 from nerima_core.common.wareki import format_date
 from nerima_core.history import conflicts
 from nerima_core.history.errors import StaleEdit
+from nerima_core.history.form_merging import merge_saved_changes
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
 from nerima_core.web import menu_counts
@@ -208,6 +209,12 @@ def answer_questions(request: SignedInRequest, kind: RecordKind, pk: int, sectio
     if data is None:
         for unread in unsaved_input_for(request, page_url(record)).values():
             asked.form.initial.update(unread)
+    merge = merge_saved_changes(
+        asked.form,
+        record,
+        lambda version: SheetPage(None, version, records).form,
+        line_fields=[field.name for field in asked.texts],
+    )
     if not asked.columns:
         return htmx_redirect(request, resume_url(request.user, record.proposal))
     differences = []
@@ -217,7 +224,9 @@ def answer_questions(request: SignedInRequest, kind: RecordKind, pk: int, sectio
                 with side_effects_as_message(request):
                     remaining = services.answer_page(record, page=asked.arguments(), actor=request.user)
             except StaleEdit as refusal:
-                differences = conflicts.conflicts(asked.form, refusal.current, asked.values, in_words_of(record))
+                differences = merge.conflicts or conflicts.conflicts(
+                    asked.form, refusal.current, asked.values, in_words_of(record)
+                )
                 raise
             menu_counts.mark_no_task_completed(request)
             _keep_unread(request, asked, record)

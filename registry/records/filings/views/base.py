@@ -50,9 +50,12 @@ class RecordCellView(CellView[RecordVersion]):
             try:
                 yield
             except StaleEdit as stale:
-                shown = in_words_of(self.object)
-                self.differences = conflicts.conflicts(form, stale.current, self.question.values, shown)
+                self.differences = self.list_conflicts(form, stale.current)
                 conflicts.add_stale_edit_error(form, stale)
+
+    def list_conflicts(self, form: BaseForm, saved: object) -> list[conflicts.Difference]:
+        """Return the fields to show side by side after an edit conflict with the `saved` record."""
+        return conflicts.conflicts(form, saved, self.question.values, in_words_of(self.object))
 
     def url_after_saving(self, draft: RecordVersion, records: list[RecordVersion]) -> str:
         """Return the URL of the cell that was just saved on the record's sheet.

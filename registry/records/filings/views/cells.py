@@ -11,6 +11,8 @@ from nerima_core.common.field_values import typed_in
 from nerima_core.common.text import parse_pk
 from nerima_core.common.views import htmx_redirect
 from nerima_core.history import lost_updates
+from nerima_core.history.conflicts import Difference
+from nerima_core.history.form_merging import merge_saved_changes
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
 from registry.filing.sheets.comment_base import CommentState
@@ -21,7 +23,14 @@ from registry.records.filings.comments import place_comments
 from registry.records.filings.forms import CellForm
 from registry.records.filings.legacy_buffers import discard_text
 from registry.records.filings.links import sheet_url
-from registry.records.filings.question_groups import CHANGE_DAY, CHOICE_PREFIX, Topic, column_of, find_topic
+from registry.records.filings.question_groups import (
+    CHANGE_DAY,
+    CHOICE_PREFIX,
+    SENTENCE_FIELDS,
+    Topic,
+    column_of,
+    find_topic,
+)
 from registry.records.filings.views.base import RecordCellView, cell_url, filing_url
 from registry.records.interview.duplicates import warn_of_duplicates
 from registry.records.interview.warnings import announce_added_sheets, warn_of_sentences, warn_of_spare_sheets
@@ -86,7 +95,18 @@ class AnswerCellView(RecordCellView):
         return self.topic is not None
 
     def get_question(self) -> CellForm:
-        return CellForm(self.get_form_kwargs().get("data"), self.object, cast(Topic, self.topic), self.records)
+        topic = cast(Topic, self.topic)
+        question = CellForm(self.get_form_kwargs().get("data"), self.object, topic, self.records)
+        self.merge = merge_saved_changes(
+            question.form,
+            self.object,
+            lambda version: CellForm(None, version, topic, self.records).form,
+            line_fields=SENTENCE_FIELDS,
+        )
+        return question
+
+    def list_conflicts(self, form: BaseForm, saved: object) -> list[Difference]:
+        return self.merge.conflicts or super().list_conflicts(form, saved)
 
     def get_back_url(self) -> str:
         if self.topic is None:
@@ -104,7 +124,7 @@ class AnswerCellView(RecordCellView):
         return place_comments(record.proposal, self.records, own)
 
     def guarded_columns(self, form: BaseForm) -> lost_updates.IsGuarded:
-        columns = {*self.question.values, "answers"}
+        columns = {*self.question.values, "answers"} - self.merge.updated
         return lambda row, name: row == self.object and name in columns
 
     def perform(self, form: BaseForm) -> object:

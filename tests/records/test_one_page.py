@@ -206,3 +206,12 @@ def test_the_page_of_an_activity_is_filled_from_an_earlier_one(client, activitie
     own = ActivityVersion.objects.get(pk=activities[0].pk)
     assert (values["items"], values["purpose"]) == ([own.items], [own.purpose])
     assert not any(value for name in ("persons", "number_as_printed") for value in values.get(name, []))
+
+
+@pytest.mark.parametrize("name", ["title", "subject", "responsible"])
+def test_an_overlong_text_is_not_lost_by_a_pause(client, activities, name):
+    text = "長" * 201
+    page = send(client, start_url(), activity=activities[0].pk, then="pause", **{name: text})
+    if page.status_code == 303:
+        page = client.get(page_url(made.the_record(Proposal.objects.get())))
+    assert text in page.text

@@ -170,10 +170,10 @@ class SheetPage(PageForm):
     def _set_errors_aside(self) -> None:
         """Clear the field errors so that a half-finished page can be saved, keeping the invalid input in `self.unread`.
 
-        Does nothing if there is a non-field error, or one in `lock`, `department` or `partner_change`.
+        Does nothing if there is a non-field error, or one in a field that the resumed page could not show again.
         """
         form = self.form
-        if not form.errors.keys().isdisjoint([NON_FIELD_ERRORS, "lock", "department", "partner_change"]):
+        if not form.errors.keys().isdisjoint([NON_FIELD_ERRORS, "lock", "department", "title", "partner_change"]):
             return
         for name in list(form.errors):
             key = name.removesuffix("_other")

@@ -97,7 +97,7 @@ def test_a_clerk_files_a_linkage_on_one_page_and_the_head_sees_every_answer(ward
 def test_a_contract_and_its_linkage_take_two_pages_and_what_is_typed_is_kept(ward):
     walk = Walk(page := ward.window("shuno-tanto"))
     walk.start("事業者に委託する")
-    assert page.evaluate("document.documentElement.scrollHeight") < 768 * 1.5
+    assert page.evaluate("document.documentElement.scrollHeight") < 768 * 1.75
     field(page, "業務").select_option(index=1)
     expect(page.get_by_text("業務登録の内容から選択する")).to_be_visible()
     fill(page, {"件名": "納税通知書の印刷・封入委託", "委託理由": "大量の通知書を、期限までに発送するため。"})

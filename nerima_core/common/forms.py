@@ -26,6 +26,7 @@ from nerima_core.common import explicit_answers
 from nerima_core.common.fields import PartialDateFormField
 from nerima_core.common.limits import limit_texts
 from nerima_core.common.markup import first_tag
+from nerima_core.common.pasted_text import replace_word_bullets, strip_except_indent
 from nerima_core.common.text import control_character_error, strip_invisible
 from nerima_core.common.values.dates import DateDirection
 
@@ -208,7 +209,8 @@ def normalize_submitted_texts(form: forms.BaseForm) -> None:
     """Strip invisible characters from the form's submitted texts. Call this before validation.
 
     A text that then looks the same as the initial value is replaced by that value, so an untouched field is not a
-    change. In a single-line field, line breaks become spaces.
+    change. In a single-line field, line breaks become spaces. Word's bullets are replaced, and a text of several lines
+    keeps its first indent.
     """
     texts = {}
     for name, field in form.fields.items():
@@ -225,6 +227,10 @@ def normalize_submitted_texts(form: forms.BaseForm) -> None:
             and not control_character_error(stored)
         ):
             text = stored
+        elif not isinstance(field, forms.CharField) or field.strip:
+            text = replace_word_bullets(text)
+        if isinstance(field, forms.CharField) and field.strip and strip_except_indent(text) != text.strip():
+            text, field.strip = strip_except_indent(text), False
         if text != sent:
             texts[key] = text
     if texts:

@@ -13,6 +13,7 @@ from nerima_core.common.wareki import format_date
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department, Role, User
 from nerima_core.organization.models.departments import successors_on
+from nerima_core.printing.printable_forms import PrintedTextForm
 from nerima_core.web.forms import ECHO, StepForm, textarea_widget
 from registry.activities.collecting import FormEntry
 from registry.activities.custom_fields.forms import add_custom_fields
@@ -40,7 +41,7 @@ def checked_number(text: str) -> str:
     return text
 
 
-class ActivityForm(ProjectModelForm):
+class ActivityForm(PrintedTextForm, ProjectModelForm):
     """業務登録の内容: what a department fills in."""
 
     needed = frozenset(REQUIRED_TO_SUBMIT)

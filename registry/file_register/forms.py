@@ -9,6 +9,7 @@ from nerima_core.common.forms import ProjectModelForm
 from nerima_core.organization import rules
 from nerima_core.organization.feature_fields import hide_links
 from nerima_core.organization.models import Department, Role, User
+from nerima_core.printing.printable_forms import PrintedTextForm
 from nerima_core.web.forms import ECHO, textarea_widget
 from registry.activities.custom_fields.forms import add_custom_fields
 from registry.activities.models import ActivityVersion
@@ -59,7 +60,7 @@ def _ticks(label: str, choices: list[tuple[str, str]], help_text: str = "") -> f
     )
 
 
-class PersonalFileForm(ProjectModelForm):
+class PersonalFileForm(PrintedTextForm, ProjectModelForm):
     """個人情報ファイルの内容: what a department fills in."""
 
     optional_notes = {

@@ -12,6 +12,7 @@ from nerima_core.common.validators import long_text
 from nerima_core.common.wareki import format_date
 from nerima_core.organization.models import User
 from nerima_core.printing.models import SheetLayout
+from nerima_core.printing.printable_forms import PrintedTextForm
 from registry.records.models import Paper, PaperSection
 from registry.records.papers.composing import heading_of, number_of
 from registry.records.papers.copying import papers_to_copy
@@ -71,7 +72,7 @@ class SectionRow:
     old: BoundField | None
 
 
-class PaperForm(ProjectForm):
+class PaperForm(PrintedTextForm, ProjectForm):
     """資料の編集: `paper` as it stands, or with `data`."""
 
     title = forms.CharField(

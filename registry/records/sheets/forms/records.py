@@ -7,6 +7,7 @@ from django import forms
 
 from nerima_core.common.forms import ProjectModelForm
 from nerima_core.common.validators import reason_text
+from nerima_core.printing.printable_forms import PrintedTextForm
 from nerima_core.web.forms import ECHO, textarea_widget
 from registry.activities.forms import checked_number
 from registry.filing.checkbox_explanations import clean_explanations
@@ -41,7 +42,7 @@ def evidence_field() -> forms.CharField:
     )
 
 
-class RecordForm(ProjectModelForm):
+class RecordForm(PrintedTextForm, ProjectModelForm):
     """What all records share: the lock of the row that was opened."""
 
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)

@@ -20,6 +20,7 @@ from councils.meetings.views.steps import (
 from councils.minutes import confidentiality
 from councils.models import CouncilLetter, FollowUp, FollowUpStatus, Utterance
 from nerima_core.common.text import parse_pk
+from nerima_core.common.word_search import contains_words
 from nerima_core.organization import rules
 from nerima_core.organization.department_names import full_name_of
 from nerima_core.web.columns import Column, ColumnKind, state_column
@@ -79,9 +80,13 @@ class FollowupListView(ListView):
     def get_export_title(self) -> str:
         return "要望・宿題"  # released
 
-    def filter_q(self, rows: Any, word: str) -> Any:
-        quoting = confidentiality.with_readable_passage(self.user).filter(passage__contains=word)
-        return rows.filter(Q(task__contains=word) | Q(pk__in=quoting) | Q(department__name__contains=word))
+    def filter_q(self, rows: Any, text: str) -> Any:
+        readable = confidentiality.with_readable_passage(self.user)
+
+        def in_passage(pattern: str) -> Q:
+            return Q(pk__in=readable.filter(passage__regex=pattern))
+
+        return rows.filter(contains_words(text, "task", "department__name", in_passage))
 
     def filter_status(self, rows: Any, status: str) -> Any:
         if status == LATE:

@@ -11,7 +11,6 @@ DASHES = "-‐‑‒–—―−⁃⁻₋─━﹘﹣－ーｰ"
 TILDES = "~〜～∼∽˜〰"
 _DASH_TABLE = str.maketrans(dict.fromkeys(DASHES, "-"))
 _TILDE_TABLE = str.maketrans(dict.fromkeys(TILDES, "~"))
-_WIDE = {code: code + 0xFEE0 for code in range(0x21, 0x7F)}
 
 # In each set, the usual form comes first, followed by its variants in names and old print (domain: characters).
 _VARIANT_SETS = """
@@ -60,7 +59,8 @@ _JOINERS, _TAGS = "\u034f\u200c\u200d", "\U000e0020-\U000e007f"
 _SELECTOR = "\ufe00-\ufe0f\U000e0100-\U000e01ef"  # chooses a glyph (辻󠄀), never another character
 _JOINING_SCRIPTS = "\u0590-\u109f\u1780-\u18af"  # Hebrew, Arabic, those of India and South-East Asia, Mongolian
 _EMOJI = "\u2190-\u2bff\ufe0f\U0001f000-\U0001faff"
-_ANY_UNSEEN = re.compile(f"[{_ZERO_WIDTH}{_JOINERS}{_TAGS}{_SELECTOR}]")
+UNSEEN_RANGES = f"{_ZERO_WIDTH}{_JOINERS}{_TAGS}{_SELECTOR}"  # for a character class
+_ANY_UNSEEN = re.compile(f"[{UNSEEN_RANGES}]")
 _UNSEEN = re.compile(
     f"(?P<needed>[{_JOINING_SCRIPTS}][{_JOINERS}]|[{_EMOJI}]\u200d(?=[\u2600-\u2bff\U0001f000-\U0001faff])"
     f"|\U0001f3f4[{_TAGS}]+)|[{_ZERO_WIDTH}{_JOINERS}{_TAGS}]"  # tags spell a region's flag
@@ -141,15 +141,6 @@ def search_key(text: str) -> str:
     key = _UNUSUAL.sub(lambda run: unicodedata.normalize("NFKC", run[0]), _ANY_UNSEEN.sub("", without_radicals(text)))
     key = unicodedata.normalize("NFKC", key.casefold())
     return " ".join(unicodedata.normalize("NFKC", key.translate(_FOLDED)).split())
-
-
-def spellings(word: str) -> set[str]:
-    """Return the word as entered, and with its ASCII characters in half and in full width.
-
-    This serves to search a column that has no search key.
-    """
-    narrow = unicodedata.normalize("NFKC", word)
-    return {word, narrow, narrow.translate(_WIDE)}
 
 
 def name_key(text: str) -> str:

@@ -1,8 +1,7 @@
 """管理画面の土台: how tracked tables appear in the admin."""
 
 from collections.abc import Callable
-from functools import partial, reduce
-from operator import or_
+from functools import partial
 from typing import Any
 
 from django import forms
@@ -20,7 +19,7 @@ from nerima_core.common.inclusive_end_dates import LastDayForm, last_day_label, 
 from nerima_core.common.limits import limit_texts
 from nerima_core.common.paging import PER_PAGE
 from nerima_core.common.templatetags.wording import wareki_dense
-from nerima_core.common.text import spellings
+from nerima_core.common.word_search import contains_words
 from nerima_core.history import changes, lost_updates
 from nerima_core.organization import features, rules
 from nerima_core.organization.admin_filters import SectionFilter
@@ -30,6 +29,11 @@ from nerima_core.organization.feature_fields import hide_settings
 from nerima_core.organization.row_history import readable_entries
 
 MOST_WORDS = 50  # each is a condition, and SQLite limits the depth of an expression
+
+
+def joined_phrase(word: str) -> str:
+    """Return a word of the admin's search box. A phrase in quotes becomes one word, as blanks do not count."""
+    return "".join(word.strip("\"'").split())
 
 
 def text_cell(label: str, text: Callable[[Any], str], ordering: str | None) -> Callable[[Model], str]:
@@ -114,14 +118,15 @@ class ReadOnlyAdmin(RowLinksAdmin):
         return rows if self.view_action == "admin" else rules.permitted(rows, request.user, self.view_action)
 
     def get_search_results(self, request: HttpRequest, queryset: QuerySet, search_term: str) -> tuple[QuerySet, bool]:
-        """Each word in narrow or wide letters."""
-        found, search = queryset, partial(super().get_search_results, request, queryset)
+        """Search as the staff lists do. Each word has its own subquery, so it may match another related row."""
+        found, fields = queryset, self.get_search_fields(request)
         words = list(smart_split(search_term))
         if len(words) > MOST_WORDS:
             self.message_user(request, f"検索できる語句は{MOST_WORDS}語までです。語句を減らしてください。", "error")
             return queryset.none(), False
-        for word in words:
-            found = found.filter(pk__in=reduce(or_, (search(one)[0] for one in spellings(word))).values("pk"))
+        for word in words if fields else ():
+            matching = self.model._base_manager.filter(contains_words(joined_phrase(word), *fields))
+            found = found.filter(pk__in=matching.values("pk"))
         return found, False
 
     def get_list_display(self, request: HttpRequest) -> list[Any]:

@@ -156,7 +156,7 @@ def _places(text: str, phrases: Sequence[str]) -> list[tuple[int, int]]:
     long = _long(*folded)
     found = []
     for phrase in phrases:
-        words, origins = folded if phrase in folded[0] else long
+        words, origins = folded if phrase in folded[0] else long if phrase in long[0] else _unspaced(*folded)
         at = words.find(phrase)
         while at >= 0:
             found.append((origins[at][0], origins[at + len(phrase) - 1][1]))
@@ -178,6 +178,11 @@ def _folded(text: str) -> tuple[str, list[tuple[int, int]]]:
         parts.append(part)
         origins += [cluster.span()] * len(part)
     return "".join(parts), origins
+
+
+def _unspaced(folded: str, origins: list[tuple[int, int]]) -> tuple[str, list[tuple[int, int]]]:
+    """Return the same without blanks, for a name that was typed without them."""
+    return folded.replace(" ", ""), [place for letter, place in zip(folded, origins, strict=True) if letter != " "]
 
 
 def _long(folded: str, origins: list[tuple[int, int]]) -> tuple[str, list[tuple[int, int]]]:

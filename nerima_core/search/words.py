@@ -16,6 +16,8 @@ from nerima_core.common.wareki import parse as parse_day
 
 # The hyphen belongs to the run: it folds the prolonged sound of データ, and the dash of 1309-14.
 _RUN = re.compile(r"[\w-]+")
+_BLANK_IN_NAME = re.compile(r"(?<=[^ -~]) | (?=[^ -~])")  # between Latin words and figures a blank counts
+_LONGEST_NAME = 100
 # What stands short in one text and written out in another, folded: h23.12.26, 2011/12, r8-3 (a request), 諮問26 (not
 # 諮問10件). What stands before is asked after the first character: a pattern that begins with characters is three times
 # as quick, and every text that is written is looked through.
@@ -30,12 +32,26 @@ LONGEST_QUERY, MOST_PHRASES = 200, 10
 
 
 def key(*texts: str) -> str:
-    """検索キー: the runs of all `texts`, one blank between two; those with something short also written out."""
+    """検索キー: the runs of all `texts`, one blank between two; those with something short also written out.
+
+    A name with blanks in it is added without them, so that 見本一郎 finds 見本 一郎.
+    """
     folded = search_key("\n".join(texts))
     runs = _RUN.findall(folded)
     if (long := SHORT.sub(written_out, folded)) != folded:
         runs += (Counter(_RUN.findall(long)) - Counter(runs)).elements()
+    if " " in folded:
+        runs += (run for text in texts for line in text.splitlines() for run in _joined_runs(line))
     return " ".join(runs)[:LONGEST_KEY]
+
+
+def _joined_runs(line: str) -> list[str]:
+    """Return the runs that arise if a line loses its blanks. A long line is prose, and would double the index."""
+    if len(line) > _LONGEST_NAME or len(line.split()) < 2:
+        return []
+    folded = search_key(line)
+    apart = _RUN.findall(folded)
+    return [run for run in _RUN.findall(_BLANK_IN_NAME.sub("", folded)) if run not in apart]
 
 
 def tokens(text_key: str) -> list[str]:

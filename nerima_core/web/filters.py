@@ -10,8 +10,6 @@ import re
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import KW_ONLY, dataclass
 from datetime import MAXYEAR, date
-from functools import reduce
-from operator import or_
 from typing import Any
 
 from django.db.models import Count, Q, QuerySet
@@ -19,6 +17,9 @@ from django.db.models import Count, Q, QuerySet
 from nerima_core.common import fiscal_year
 from nerima_core.common.text import parse_pk
 from nerima_core.common.wareki import FIRST_DAY, format_date
+from nerima_core.common.word_search import contains_words
+from nerima_core.organization.models import Role
+from nerima_core.web.base import PageMixin
 
 KEY = "[0-9]{1,18}"
 Choices = list[tuple[str, str]]
@@ -69,7 +70,17 @@ class ParameterFilter(Filter):
         return f"{self.label}：{dict(self.choices).get(value, value)}"
 
 
-OWN = ParameterFilter("own", "所管課", [("1", "自課のみ")])  # department staff's menu links set it (web.menu)
+class _OwnFilter(ChipFilter):
+    """The switch between the user's own departments and the whole ward. It is offered to a department's staff."""
+
+    def get_choices(self, view: PageMixin) -> Choices:
+        if view.request.GET.get(self.name) == "1":
+            return [("1", "所管課：自課のみ")]
+        return [("1", "自課に絞り込む")] if view.user.roles_today & {Role.CLERK, Role.HEAD} else []
+
+
+# Declare it before a list's other chips, so that it is never folded away. The menu sets it too (web.menu).
+OWN = _OwnFilter("own")
 
 
 @dataclass(frozen=True)
@@ -112,7 +123,7 @@ class DayParameter(ParameterFilter):
 
 @dataclass(frozen=True)
 class SearchFilter(Filter):
-    """A list's search box, which keeps the rows that contain its text in any of `fields`."""
+    """A list's search box, which keeps the rows that contain each of its words in one of `fields`."""
 
     name: str = "q"
     fields: tuple[str, ...] = ()
@@ -122,8 +133,8 @@ class SearchFilter(Filter):
         return text.strip() or None
 
     def apply(self, rows: Any, value: Any) -> Any:
-        """Return the rows that contain `value` in any searched field, ignoring case."""
-        return rows.filter(reduce(or_, (Q((f"{name}__icontains", value)) for name in self.fields)))
+        """Return the rows that contain the words of `value`, in any spelling."""
+        return rows.filter(contains_words(value, *self.fields))
 
 
 @dataclass(frozen=True)

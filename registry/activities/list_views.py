@@ -54,6 +54,7 @@ class ActivityListView(RegisterListView):
     ordering = [F("activity__number").asc(nulls_last=True), "pk"]
     filters = [
         SearchFilter(label="番号・名称・目的・所管課・記録項目などで検索"),
+        OWN,
         LinkFilter("department", queryset=Department.objects.select_related("parent"), describe="所管課：{}".format),
         ChipFilter("movement", pattern="|".join(statistics.MOVEMENTS)),  # with the year: a figure of 登録状況
         ChipFilter("year", pattern="[0-9]{4}"),
@@ -61,7 +62,6 @@ class ActivityListView(RegisterListView):
         ChipFilter("sensitive"),
         ChipFilter("deceased", choices=[("1", "死者に関する情報")]),
         LinkFilter("organ", queryset=Department.objects.all(), describe=lambda organ: f"実施機関：{organ.name}"),
-        OWN,
     ]
     has_as_of = True
     only = [

@@ -90,11 +90,11 @@ class PersonalFileListView(RegisterListView):
     ]  # fmt: skip
     filters = [
         SearchFilter(label="名称・利用目的・所管課・記録項目などで検索"),
+        OWN,
         ChipFilter("state", choices=[one for one in STATES.items() if one[0] != USUAL_STATE]),
         ChipFilter("register", choices=listing.REGISTERS.items()),
         ChipFilter("duty", choices=[("1", "要対応")]),
         LinkFilter("activity", queryset=Activity.objects.all(), describe="業務 {}".format),
-        OWN,
     ]
     queryset = PersonalFileVersion.objects.select_related("file", "department__parent")
     ordering = ["holder_name", "name", "pk"]

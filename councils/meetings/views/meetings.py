@@ -46,6 +46,7 @@ from councils.models import (
     Term,
 )
 from nerima_core.common.text import parse_pk
+from nerima_core.common.word_search import contains_words
 from nerima_core.dispatches.forms import ISSUING
 from nerima_core.dispatches.steps import AS_OFFERED, SUBMIT
 from nerima_core.dispatches.views.mixins import IssueMixin
@@ -95,10 +96,9 @@ class MeetingListView(ListView):
     ]
     create = ("create_meeting", "会議を登録")
 
-    def filter_q(self, rows: Any, word: str) -> Any:
-        items = confidentiality.readable_items(self.user)
-        item = items.filter(meeting=OuterRef("pk"), is_removed=False, title__contains=word)
-        return rows.filter(Q(place__contains=word) | Exists(item.order_by()))
+    def filter_q(self, rows: Any, text: str) -> Any:
+        items = confidentiality.readable_items(self.user).filter(meeting=OuterRef("pk"), is_removed=False).order_by()
+        return rows.filter(contains_words(text, "place", lambda pattern: Q(Exists(items.filter(title__regex=pattern)))))
 
 
 class CreateMeetingView(ServiceFormView):

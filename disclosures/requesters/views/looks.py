@@ -9,6 +9,7 @@ from disclosures.cases import narrowing
 from disclosures.cases.numbers import read
 from disclosures.cases.views.number_columns import number_options
 from disclosures.models import Look
+from nerima_core.common.word_search import contains_words, has_words
 from nerima_core.web.columns import DATE, Column, ColumnKind
 from nerima_core.web.filters import ParameterFilter, SearchFilter, YearParameter
 from nerima_core.web.lists import ListView
@@ -56,8 +57,9 @@ class LookListView(ListView):
         """Those of a request where a number was typed, else of a person or a purpose."""
         if (number := read(typed)) is None:
             encrypted = rows.exclude(sealed="").filter(case__key__erased_at=None).only(*self.only)
-            found = [look.pk for look in encrypted.iterator() if typed in look.shown_purpose]
-            return rows.filter(Q(user__name__contains=typed) | Q(sealed="", purpose__contains=typed) | Q(pk__in=found))
+            found = [look.pk for look in encrypted.iterator() if has_words(typed, look.user, look.shown_purpose)]
+            in_clear = contains_words(typed, "user__name", lambda pattern: Q(sealed="", purpose__regex=pattern))
+            return rows.filter(in_clear | Q(pk__in=found))
         return narrowing.of_number(rows, number, "case__")
 
     def filter_what(self, rows: Any, what: str) -> Any:

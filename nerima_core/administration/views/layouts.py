@@ -13,6 +13,7 @@ from nerima_core.administration.layouts import services
 from nerima_core.administration.layouts.forms import LayoutForm
 from nerima_core.administration.layouts.versions import in_use_or_next, invalid_versions, listed, own_letter_pattern
 from nerima_core.common.templatetags.ui import chip
+from nerima_core.common.word_search import has_words
 from nerima_core.printing import layout_validation
 from nerima_core.printing.catalog import for_layout
 from nerima_core.printing.errors import UnknownSheet
@@ -93,9 +94,7 @@ class LayoutListView(ListView):
 
     def filter_q(self, rows: list[_Row], words: str) -> list[_Row]:
         """Keep the rows whose layout name, kind or form number contains each of the search words."""
-        return [
-            row for row in rows if all(one in f"{row.layout} {row.layout.name} {row.kind}" for one in words.split())
-        ]
+        return [row for row in rows if has_words(words, row.layout, row.layout.name, row.kind)]
 
     def filter_state(self, rows: list[_Row], state: str) -> list[_Row]:
         return [row for row in rows if row.state == state]

@@ -115,7 +115,11 @@ class PeopleListView(OnADayListView):
         Column("開始日", "valid_from", "num"),
         last_day_column(Assignment),
     ]
-    filters = [SearchFilter(label="氏名または組織の名称で検索", fields=("user__name", "department__name"))]
+    filters = [
+        SearchFilter(
+            label="氏名または組織の名称で検索", fields=("user__name", "department__name", "department__parent__name")
+        )
+    ]
 
     def get_queryset(self) -> Any:
         comparison.compare_for_list()

@@ -20,7 +20,7 @@ from django.http import QueryDict
 
 from nerima_core.common import wareki
 from nerima_core.common.fields import MAX_TYPED
-from nerima_core.common.text import search_key, spellings
+from nerima_core.common.word_search import contains_words, has_words
 from nerima_core.web.columns import ColumnKind
 from nerima_core.web.facets.definitions import DAYS, EMPTY, FILLED, Facet, as_day
 
@@ -55,12 +55,7 @@ class Condition:
         """Return the condition as a Q, for a queryset in which `name` is an alias of the column's expression."""
         empty = Q((f"{name}__isnull", True)) | (Q((name, "")) if self.facet.is_text else Q())
         filled = Q((f"{name}__isnull", False)) & (~Q((name, "")) if self.facet.is_text else Q())
-        found = self._among(name)
-        for word in self.words:
-            narrow = unicodedata.normalize("NFKC", word)
-            # On PostgreSQL, icontains would uppercase each long text, even for a word without cased letters.
-            lookup = "contains" if narrow.upper() == narrow.lower() else "icontains"
-            found &= reduce(or_, (Q((f"{name}__{lookup}", one)) for one in spellings(word)))
+        found = self._among(name) & contains_words(" ".join(self.words), name)
         for lookup, limit in (("gte", self.lowest), ("lte", self.highest)):
             if limit is not None:
                 found &= Q((f"{name}__{lookup}", limit))
@@ -86,7 +81,7 @@ class Condition:
         place = as_day(value) if isinstance(value, date) else value
         return (
             (not self.tokens or self.facet.token(value) in self.tokens)
-            and all(search_key(word) in search_key(str(value)) for word in self.words)
+            and has_words(" ".join(self.words), value)
             and (self.lowest is None or self.lowest <= place)
             and (self.highest is None or place <= self.highest)
         )

@@ -3,7 +3,7 @@
 What is due follows from the whole of a 事務 and is no column: the list reads all of them, some dozens in a ward.
 """
 
-from nerima_core.common.text import search_key
+from nerima_core.common.word_search import has_words
 from nerima_core.web.columns import Column, ColumnKind, days_left_column
 from nerima_core.web.filters import ParameterFilter, SearchFilter, SelectFilter, YearParameter
 from nerima_core.web.lists import ListView
@@ -61,8 +61,7 @@ class AssessedWorkListView(ListView):
         return by_urgency(self.apply_filters(self.everything(), without=["reviewed"]), self.day)
 
     def filter_q(self, rows: list[Standing], text: str) -> list[Standing]:
-        words = search_key(text).split()
-        return [row for row in rows if all(word in search_key(row.work.name) for word in words)]
+        return [row for row in rows if has_words(text, row.work.name)]
 
     def filter_state(self, rows: list[Standing], state: str) -> list[Standing]:
         if state == "late":

@@ -8,11 +8,12 @@ from operator import attrgetter
 from django.db.models import Model, Q, QuerySet, TextField
 from django.db.models.fields.json import KT
 from django.db.models.functions import Cast
-from django.db.models.lookups import IContains, Regex
+from django.db.models.lookups import Regex
 from django.http import HttpRequest
-from django.utils.text import smart_split, unescape_string_literal
+from django.utils.text import smart_split
 
-from nerima_core.organization.admin_base import MOST_WORDS, text_cell
+from nerima_core.common.word_search import contains_words, has_words
+from nerima_core.organization.admin_base import MOST_WORDS, joined_phrase, text_cell
 from nerima_core.web.columns import Column, ColumnKind
 from nerima_core.web.list_admin import ListAdmin
 from registry.activities.custom_fields.values import fields_of
@@ -91,22 +92,15 @@ class CustomFieldsAdmin(ListAdmin):
             standard, _ = super().get_search_results(request, queryset, word)
             anywhere = Q(pk__in=standard.values("pk"))
             for field in fields:
-                anywhere |= _containing(field, _unquoted(word))
+                anywhere |= _containing(field, joined_phrase(word))
             every_word &= anywhere
         return found | queryset.filter(every_word), has_duplicates
-
-
-def _unquoted(word: str) -> str:
-    try:
-        return unescape_string_literal(word)
-    except ValueError:
-        return word
 
 
 def _containing(field: CustomField, words: str) -> Q:
     stored = _stored_text(field)
     if field.kind == CustomField.Kind.TEXT:
-        return Q(IContains(stored, words))
-    codes = [code for code, label in field.option_labels.items() if words in label]
+        return contains_words(words, lambda pattern: Q(Regex(stored, pattern)))
+    codes = [code for code, label in field.option_labels.items() if has_words(words, label)]
     # One condition for a field, not for each choice: SQLite limits the depth of an expression.
     return Q(Regex(stored, f'(^|")({"|".join(codes)})("|$)')) if codes else Q()

@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from nerima_core.organization import rules
 from nerima_core.web.columns import Column, ColumnKind
-from nerima_core.web.filters import ChipFilter, SearchFilter
+from nerima_core.web.filters import OWN, ChipFilter, SearchFilter
 from nerima_core.web.lists import ListView
 from nerima_core.web.routes import link_to
 from nerima_core.web.service_views import ServiceFormView
@@ -48,8 +48,8 @@ class CollectingFormListView(ListView):
     ]
     filters = [
         SearchFilter(label="帳票、業務の名称で検索", fields=("name", "version__name")),
+        OWN,
         ChipFilter("notice", choices=[("missing", "明示が未登録")]),
-        ChipFilter("own", choices=[("1", "自課のみ")]),
     ]
 
     def get_queryset(self) -> Any:

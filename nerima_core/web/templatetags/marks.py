@@ -21,27 +21,37 @@ def marked_cells(before: str, after: str) -> SafeString:
 
     Usage: `{% marked_cells one.before one.after %}`.
     """
-    new = _marked(runs(str(after), str(before)), '<b class="chg">{}</b>')
+    new = _marked(str(after), str(before), '<b class="chg">{}</b>')
     return format_html("<td>{}</td><td>{}</td>", former_text(before, after), new)
 
 
 @register.simple_tag
 def former_text(before: str, after: str) -> SafeString:
     """Render `before` as HTML, with the words that are missing from `after` struck out."""
-    return _marked(runs(str(before), str(after)), _GONE)
+    return _marked(str(before), str(after), _GONE)
 
 
-def _marked(pieces: list[Run], mark: str) -> SafeString:
-    """Render the pieces as HTML, wrapping the changed ones in the format string `mark`.
+def _marked(text: str, other: str, mark: str) -> SafeString:
+    """Render `text` as HTML, wrapping the words that `other` lacks in the format string `mark`.
 
-    A long run of unchanged lines is cut down to its last line, which is often the heading of what follows.
+    A long run of unchanged lines is left out. If a change follows, the run's last line stays, as it is often a heading.
     """
-    if not pieces:
+    if not text:
         return SafeString('<span class="muted">空欄</span>')
+    other_lines = set(other.splitlines())
+
+    def has_changed(line: list[Run]) -> bool:
+        # A line that only gained words in `other` has nothing to mark, but it is the line that changed.
+        return any(piece.changed for piece in line) or "".join(piece.text for piece in line) not in other_lines
+
+    groups = [(is_changed, list(run)) for is_changed, run in groupby(_lines(runs(text, other)), key=has_changed)]
     shown = []
-    for is_changed, run in groupby(_lines(pieces), key=lambda line: any(piece.changed for piece in line)):
+    for number, (is_changed, run) in enumerate(groups, start=1):
         lines = [_html(line, mark) for line in run]
-        shown += lines if is_changed or len(lines) <= _SHORT else [_SAME, lines[-1]]
+        if is_changed or len(lines) <= _SHORT or len(groups) == 1:
+            shown += lines
+        else:
+            shown += [_SAME] if number == len(groups) else [_SAME, lines[-1]]
     return format_html_join(SafeString("<br>"), "{}", zip(shown))
 
 

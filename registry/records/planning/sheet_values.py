@@ -8,8 +8,7 @@ from nerima_core.common.text import name_key
 from registry.activities.models import ActivityVersion
 from registry.records.models import Proposal, RecordVersion
 from registry.records.models.grounds import SensitiveData
-
-_ITEM_FIELDS = ("items", "provided_items", "received_items")
+from registry.records.sheets.handled_items import all_items
 
 
 def values_from_sheets(proposal: Proposal, name: str) -> dict[str, object]:
@@ -23,11 +22,10 @@ def values_from_sheets(proposal: Proposal, name: str) -> dict[str, object]:
     ]
     if not sheets:
         return {}
-    items = [getattr(sheet, field, "").strip() for sheet in sheets for field in _ITEM_FIELDS]
     values: dict[str, object] = {
         "name": sheets[0].activity_name,
         "responsible": sheets[0].responsible,
-        "items": "\n".join(text for text in dict.fromkeys(items) if text not in ("", "なし")),
+        "items": all_items(sheets),
         "persons": _persons(sheets),
     }
     # A record covers only part of the activity's data, so its "not included" (含まない) says nothing about the whole.

@@ -1,6 +1,9 @@
 """Converts between a contractor's data items and a linkage's: the contractor handles both those sent and received."""
 
-from registry.records.models import LinkageVersion
+from collections.abc import Iterable
+
+from nerima_core.common.text import name_key
+from registry.records.models import LinkageVersion, RecordVersion
 from registry.records.review.checks.items import Item, missing, read_items, received_items, split_items
 
 
@@ -30,6 +33,19 @@ def without_received(items: str, linkage: LinkageVersion) -> str:
         elif sent:
             lines.append(_joined(sent))
     return "\n".join(lines).removesuffix("\r")
+
+
+def all_items(records: Iterable[RecordVersion]) -> str:
+    """Return one list of the data items on `records`, in which each item is named once."""
+    found: dict[str, Item] = {}
+    for record in records:
+        if isinstance(record, LinkageVersion):
+            items = read_items(record.provided_items).all + received_items(record.provided_items, record.received_items)
+        else:
+            items = read_items(getattr(record, "items", "")).all
+        for item in items:
+            found.setdefault(name_key(item.text), item)
+    return _joined(list(found.values()))
 
 
 def _only_received(linkage: LinkageVersion) -> list[Item]:

@@ -8,7 +8,7 @@ from django.db import DEFAULT_DB_ALIAS, transaction
 from councils.agenda.matters import AHEAD
 from councils.agenda.presenter_matching import PresenterMatcher
 from councils.minutes import confidentiality, search_minutes
-from councils.models import AgendaItem, Meeting, MeetingPaper, Presenter
+from councils.models import AgendaItem, Distribution, Meeting, MeetingPaper, Presenter
 from councils.search import BEFORE_THE_COUNCIL, KIND
 from nerima_core.common import schema_version
 from nerima_core.history.bulk import create_all_as, save_all_as
@@ -28,6 +28,7 @@ def after_migrate(using: str, **kwargs: Any) -> None:
         link_presenters()
         mark_dropped_items()
         mark_coming_closed_pages()
+        list_pages_of_coming_meetings()
     except WrongKeys:  # a restore may be rehearsed without the municipality's keys
         logger.warning("鍵が合わないため、審議会の議題は更新していません。鍵を設定して migrate を実行してください。")
 
@@ -75,6 +76,15 @@ def mark_coming_closed_pages() -> None:
     for item in items:
         item.marks_closed_pages = True
     save_all_as(items, SYSTEM, action="edit_agenda_item", reason="資料に非公開の表示を追加")
+
+
+def list_pages_of_coming_meetings() -> None:
+    """Set `lists_pages` on upcoming meetings. One whose packet has been made keeps the 次第 that its members have."""
+    packets = Distribution.objects.filter(paper=None).values("meeting")
+    meetings = list(Meeting.objects.filter(lists_pages=False, status__in=AHEAD).exclude(pk__in=packets))
+    for meeting in meetings:
+        meeting.lists_pages = True
+    save_all_as(meetings, SYSTEM, action="edit_meeting", reason="次第にページの記載を追加")
 
 
 def _renew_search_documents() -> None:

@@ -7,6 +7,7 @@ from councils.agenda import cancelled_proposals
 from councils.agenda.activities import newer_report
 from councils.agenda.agenda import Part, read
 from councils.agenda.presenters import MAX_LENGTH, build_presenters, presenters_by_item, presenters_of, printed_names
+from councils.agenda.titles import titles_by_proposal
 from councils.models import AgendaItem, Meeting, MeetingStatus, Presenter
 from nerima_core.common.request_cache import remember, request_cached
 from nerima_core.history.fact_snapshots import ChangedFact
@@ -25,7 +26,7 @@ def outdated_fields(meeting: Meeting, parts: Sequence[Part] | None = None) -> li
 
     Return [] once the meeting has opened or been cancelled. For "proposal" and "matter_keys", the value is a
     description of the change. `parts` is the meeting's agenda, if already loaded. A title or department that the
-    proposal once had counts as copied from it; any other was entered by a user and is kept.
+    proposal or its paper once had counts as copied from it; any other was entered by a user and is kept.
     """
     if meeting.status not in (MeetingStatus.PREPARING, MeetingStatus.CONVENED):
         return []
@@ -38,12 +39,12 @@ def outdated_fields(meeting: Meeting, parts: Sequence[Part] | None = None) -> li
 @request_cached
 def _outdated_fields(meeting: Meeting, items: tuple[AgendaItem, ...]) -> list[tuple[AgendaItem, str, str]]:
     trail = _proposal_trail(items)
-    titles = {(key, title) for key, title, _ in trail}
+    titles = titles_by_proposal({key for key, _, _ in trail}, ((key, title) for key, title, _ in trail))
     stored = presenters_by_item(items)
     found = []
     for item in items:
         proposal = item.proposal
-        now = {"title": proposal.title if proposal and (proposal.pk, item.title) in titles else item.title}
+        now = {"title": titles[proposal.pk].for_item(item, proposal) if proposal else item.title}
         presenters = _updated_presenters(item, stored[item.pk], trail, meeting.held_on)
         if printed_names(presenters) != printed_names(stored[item.pk]):
             now = {"presenter": printed_names(presenters)[:MAX_LENGTH]} | now

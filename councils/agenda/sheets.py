@@ -79,15 +79,23 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
         "is_internal": is_internal,
         "head": [(labels["when"], when), (labels["where"], values.get("place", ""))],
         "agenda_label": labels["agenda"],
-        "parts": printed_parts(values.get("parts", ()), phrases),
+        "parts": printed_parts(values.get("parts", ()), phrases, values.get("first_pages")),
         "closed": phrases["closed"],
         "closed_meeting": phrases.get("closed_meeting", "") if values.get("is_closed") else "",
     }
 
 
-def printed_parts(parts: Iterable[Mapping[str, Any]], phrases: Mapping[str, str]) -> list[dict[str, Any]]:
-    """The parts with the line of 課 and 資料 of each item, in the layout's words."""
-    return [{**part, "items": [{**item, "line": _line(item, phrases)} for item in part["items"]]} for part in parts]
+def printed_parts(
+    parts: Iterable[Mapping[str, Any]], phrases: Mapping[str, str], first_pages: Mapping[str, int] | None = None
+) -> list[dict[str, Any]]:
+    """The parts with the line of 課 and 資料 of each item, in the layout's words.
+
+    In a packet, `first_pages` has the page on which each paper begins, by its number.
+    """
+    pages = {number: f"（{page}ページ）" for number, page in (first_pages or {}).items()}
+    return [
+        {**part, "items": [{**item, "line": _line(item, phrases, pages)} for item in part["items"]]} for part in parts
+    ]
 
 
 def clock(at: time | None) -> str:
@@ -110,10 +118,12 @@ def _item(line: Line) -> dict[str, Any]:
     }
 
 
-def _line(item: Mapping[str, Any], phrases: Mapping[str, str]) -> str:
+def _line(item: Mapping[str, Any], phrases: Mapping[str, str], pages: Mapping[str, str]) -> str:
     """「（保育課）―――― 資料６」, as far as there is something to say."""
     presenter = phrases["presenter"].format(presenter=item["presenter"]) if item["presenter"] else ""
-    papers = phrases["between"].join(phrases["paper"].format(number=number) for number in item["papers"])
+    papers = phrases["between"].join(
+        phrases["paper"].format(number=number) + pages.get(number, "") for number in item["papers"]
+    )
     return presenter + (phrases["leader"] + papers if papers else "")
 
 

@@ -207,7 +207,10 @@ class MeetingSteps:
             links = [StepLink("変更前のPDF", pdf), *self._later_papers(made)]
             step = replace(card.step, note=OUTDATED + card.step.note, links=links)
             return replace(card, step=step)
-        step = Step(_PACKET, links=[StepLink(f"資料一式のPDF（{made.pages}ページ）", pdf), *self._later_papers(made)])
+        binding = "両面印刷用、" if made.is_double_sided else ""
+        step = Step(
+            _PACKET, links=[StepLink(f"資料一式のPDF（{binding}{made.pages}ページ）", pdf), *self._later_papers(made)]
+        )
         if made.distributed_on:
             step = replace(step, done=True, note=f"{format_date(made.distributed_on)}送付")
             return Card(step, stages(_PACKET_STAGES, ""))

@@ -73,6 +73,8 @@ class Meeting(CountedSaves, TrackedModel, HasPage):
     lacked_quorum = models.BooleanField("流会", default=False)
     # False if it was held under an earlier release, so that its packet is reprinted as the members had it.
     marks_moves = models.BooleanField("移動した項目の表示", default=True, editable=False)
+    # False if it was held under an earlier release, whose 次第 gave no page numbers.
+    lists_pages = models.BooleanField("次第へのページの記載", default=True, editable=False)
     convened_on = models.DateField("開催通知の日", null=True, blank=True)
     cancel_reason = models.TextField("中止の理由", blank=True, validators=[reason_text])
     # How often the agenda was arranged: two secretaries at once must not undo each other's order.

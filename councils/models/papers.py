@@ -148,6 +148,7 @@ class Distribution(OfMeeting, TrackedModel):
     file = models.ForeignKey(StoredFile, models.PROTECT, related_name="+", verbose_name="配布したPDF")
     distributed_on = models.DateField("配布日", null=True, blank=True)  # null: made, and not sent yet
     pages = models.PositiveIntegerField("ページ数")
+    is_double_sided = models.BooleanField("両面印刷用", default=False, editable=False)
     note = models.CharField("注記", max_length=200, blank=True)
     # Of what a whole packet was printed from (councils.packet_contents); empty for one paper, and for older packets.
     source_digest = models.CharField("作成時の内容の照合値", max_length=64, blank=True, editable=False)

@@ -50,6 +50,7 @@ def start(
     paper: MeetingPaper | None = None,
     allow_missing: bool = False,
     is_sent: bool = True,
+    is_double_sided: bool = False,
 ) -> Job:
     """配布の依頼: the packet, or one `paper` alone; `allow_missing`: 〓 stands for what the fonts lack.
 
@@ -63,6 +64,8 @@ def start(
         "allow_missing": allow_missing,
         "is_sent": is_sent,
     }
+    if is_double_sided:
+        arguments["is_double_sided"] = True
     if paper is not None:
         arguments["paper"] = paper.pk
     if _unexamined(meeting, arguments.get("paper")):
@@ -85,6 +88,7 @@ def work(
     paper: int | None = None,
     allow_missing: bool = False,
     is_sent: bool = True,
+    is_double_sided: bool = False,
     examines: bool = False,
 ) -> None:
     """The job: what is laid before the meeting at this moment becomes a 配布. Raises DomainError."""
@@ -107,7 +111,7 @@ def work(
     if paper is None:
         source = contents_digest(row)  # first, so that an edit during the printing makes the packet out of date
         with RenderPool() as press:
-            content = print_packet(row, today, allow_missing, press=press, step=step)
+            content = print_packet(row, today, allow_missing, is_double_sided=is_double_sided, press=press, step=step)
     else:
         one = next((each for each in papers_of(row) if each.pk == paper), None)
         if one is None:
@@ -115,7 +119,16 @@ def work(
         content = print_paper(one, today, allow_missing)
         step(1, 1)
     with jobs.completing(job, progress):
-        made = distribute(row, content, paper=one, actor=job.owner, note=note, source_digest=source, is_sent=is_sent)
+        made = distribute(
+            row,
+            content,
+            paper=one,
+            actor=job.owner,
+            note=note,
+            source_digest=source,
+            is_sent=is_sent,
+            is_double_sided=is_double_sided,
+        )
         send_enclosures(made, on=today, actor=job.owner)
         done = "配布として保管" if is_sent else "作成"
         job.message = f"{made.pages:,}ページの{one.label if one else '資料一式'}を{done}しました。"

@@ -197,6 +197,9 @@ class DistributeForm(ProjectForm):
         label="配布する資料", queryset=MeetingPaper.objects.none(), required=False, empty_label="資料一式"
     )
     note = forms.CharField(label="注記", required=False, max_length=200, help_text="例：事前送付、当日机上配布")
+    is_double_sided = forms.BooleanField(
+        label="両面印刷用にする", required=False, help_text="資料一式に余白のページを入れ、各資料を表面から始めます。"
+    )
     allow_missing = forms.BooleanField(label="外字・未対応文字は〓で印刷する", required=False)
 
     def __init__(self, *args: Any, meeting: Meeting, **kwargs: Any) -> None:

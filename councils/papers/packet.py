@@ -1,6 +1,6 @@
 """資料一式: 次第, 資料１…n with what is attached, and every 記録票 of the agenda, as one PDF for the members."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from concurrent.futures.process import BrokenProcessPool
 from dataclasses import dataclass, field, replace
 from datetime import date
@@ -59,28 +59,66 @@ def print_packet(
     allow_missing: bool,
     *,
     member: Attendance | None = None,
+    is_double_sided: bool | None = None,
     press: RenderPool | None = None,
     step: Step = lambda done, total: None,
 ) -> bytes:
     """資料一式の印刷; `member`: the copy of one member; `step` is told after each paper.
 
+    Without `is_double_sided` it is bound like the meeting's latest packet, so that all copies have the same pages.
     With a `press` its papers are laid out side by side. Raises MissingGlyphs, NoLayout, ContentChanged, DomainError.
     A member's copy is for handing out, so it also raises FileHeld while an upload is withheld.
     """
     if member and (withheld := withheld_files(current_uploads(papers_of(meeting)))):
         raise FileHeld(withheld[0])
     run = _Run(today, allow_missing, press.render if press else render)
+    if is_double_sided is None:
+        latest = meeting.distributions.filter(paper=None).first()
+        is_double_sided = latest is not None and latest.is_double_sided
     with as_held(meeting) as held:
-        sections = _sections(held, run)
-    for done, section in enumerate(sections):
+        sheet = sheets.get(agenda.CODE)
+        layout = sheets.layout_for(sheet, held, today=today)
+        values = sheet.values(held)
+        papers = papers_of(held)
+        sections = _sections(held, papers, run)
+    step(0, len(sections))
+    for done, section in enumerate(sections, start=1):
         _wait_for(section)
-        step(done, len(sections) - 1)
-    return bind(sections, title=f"{held}資料", name=f"{_name(member)}委員" if member else "")
+        step(done, len(sections))
+    numbers = {label_of(paper): meeting_paper.number_of(paper) for paper in papers if held.lists_pages}
+    front = _agenda_section(values, layout, _page_offsets(sections, numbers, is_double_sided), is_double_sided, run)
+    name = f"{_name(member)}委員" if member else ""
+    return bind([front, *sections], title=f"{held}資料", name=name, is_double_sided=is_double_sided)
 
 
-def _sections(meeting: Meeting, run: _Run) -> list[Section]:
-    sections = [Section("次第", [_sheet_part(agenda.CODE, meeting, "次第", run)])]
-    papers = papers_of(meeting)
+def _page_offsets(sections: list[Section], numbers: Mapping[str, str], is_double_sided: bool) -> dict[str, int]:
+    """Return how many pages lie between the 次第 and each paper, by the number that `numbers` has for its label."""
+    offsets, pages = {}, 0
+    for section in sections:
+        if section.label in numbers:
+            offsets[numbers[section.label]] = pages
+        pages += section.count_pages(is_double_sided=is_double_sided)
+    return offsets
+
+
+def _agenda_section(
+    values: sheets.Values, layout: SheetLayout, offsets: Mapping[str, int], is_double_sided: bool, run: _Run
+) -> Section:
+    """Return the 次第 with each paper's first page. Those depend on its own length, so a long one is laid out again."""
+    length = 2 if is_double_sided else 1
+    while True:
+        first_pages = {number: length + offset + 1 for number, offset in offsets.items()}
+        fragment = sheets.render_fragment(sheets.get(agenda.CODE), {**values, "first_pages": first_pages}, layout)
+        content = run.render(output.checked([fragment], allow_missing=run.allow_missing), title="次第")
+        section = Section("次第", [PdfPart("次第", content)])
+        _wait_for(section)
+        needed = section.count_pages(is_double_sided=is_double_sided)
+        if needed <= length or not offsets:
+            return section
+        length = needed
+
+
+def _sections(meeting: Meeting, papers: list[MeetingPaper], run: _Run) -> list[Section]:
     run.clean_files = clean_keys(current_uploads(with_uploads(papers)))
     run.marked = _marked(papers)
     remaining = remaining_records(meeting, papers, run.today)
@@ -95,7 +133,7 @@ def _sections(meeting: Meeting, run: _Run) -> list[Section]:
     if run.marked or any(item.point for item, _ in bound):
         places = list(meeting.items.values_list("pk", flat=True))
         bound.sort(key=lambda pair: places.index(pair[0].pk))
-    return sections + [section for _, section in bound]
+    return [section for _, section in bound]
 
 
 def print_paper(paper: MeetingPaper, today: date, allow_missing: bool) -> bytes:

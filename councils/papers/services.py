@@ -130,6 +130,7 @@ def distribute(
     paper: MeetingPaper | None = None,
     note: str = "",
     is_sent: bool = True,
+    is_double_sided: bool = False,
 ) -> Distribution:
     """配布: what the members got, the PDF itself with its digest; `paper` None: the whole packet.
 
@@ -145,6 +146,7 @@ def distribute(
         file=files.store(name, content, actor=actor, purpose=PAPERS),
         distributed_on=timezone.localdate() if is_sent else None,
         pages=count_pages(content),
+        is_double_sided=is_double_sided and paper is None,
         note=note,
         source_digest=source_digest,
     )

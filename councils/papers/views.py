@@ -145,12 +145,13 @@ def print_meeting_paper(request: HttpRequest, pk: int) -> HttpResponse:
 
 @require_GET
 def print_packet(request: HttpRequest, pk: int) -> HttpResponse:
-    """資料一式の印刷; `?member=`: the copy of one member."""
+    """資料一式の印刷; `?member=`: the copy of one member; `?sides=2`: for double-sided printing."""
     meeting = find_meeting(request, "print_packet", pk)
     number = request.GET.get("member", "")
     rows = meeting.attendances.seated().select_related("appointment__member", "meeting")
     member = get_object_or_404(rows, pk=parse_pk(number)) if number.isdecimal() else None
-    printed = partial(bind_packet, meeting, timezone.localdate(), member=member)
+    is_double_sided = {"1": False, "2": True}.get(request.GET.get("sides", ""))
+    printed = partial(bind_packet, meeting, timezone.localdate(), member=member, is_double_sided=is_double_sided)
     on_agenda = Q(agenda_items__meeting=meeting, agenda_items__is_removed=False)
     return _pdf(request, printed, f"packet-{pk}", f"{meeting}の資料一式", meeting, on_agenda)
 

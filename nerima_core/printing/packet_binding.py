@@ -10,6 +10,8 @@ from io import BytesIO
 
 from nerima_core.printing.pdf_concatenation import PdfPart
 
+_A4 = (595.28, 841.89)  # points
+
 
 @dataclass(frozen=True)
 class Section:
@@ -25,12 +27,18 @@ class Section:
     note: str = ""
     restriction: str = ""
 
+    def count_pages(self, *, is_double_sided: bool) -> int:
+        """Return the number of pages that it takes in a packet, with the blank back of its last sheet."""
+        pages = sum(count_pages(part.pdf) for part in self.parts)
+        return pages + pages % 2 if is_double_sided else pages
 
-def bind(sections: Sequence[Section], *, title: str, name: str = "") -> bytes:
+
+def bind(sections: Sequence[Section], *, title: str, name: str = "", is_double_sided: bool = False) -> bytes:
     """Return `sections` as one PDF with stamped pages and bookmarks for the papers and their parts.
 
-    `name` is the recipient, printed on the first page. The same input, author and date (`printing.document_info`) give
-    the same bytes. Raises ValueError if `sections` is empty.
+    `name` is the recipient, printed on the first page. If `is_double_sided`, blank pages make each section begin on a
+    front page. The same input, author and date (`printing.document_info`) give the same bytes. Raises ValueError if
+    `sections` is empty.
     """
     import pikepdf
 
@@ -41,8 +49,12 @@ def bind(sections: Sequence[Section], *, title: str, name: str = "") -> bytes:
         raise ValueError("nothing to bind")
     with pikepdf.new() as bound:
         gatherer = PdfMerger(bound)
-        outline, pages = [], []  # per page: section, page in section, section's page count, boxed label
+        outline = []
+        pages: list[dict[str, str]] = []  # the stamps of each page
         for section in sections:
+            if is_double_sided and len(pages) % 2:
+                bound.add_blank_page(page_size=_A4)
+                pages.append({"middle": "（余白）"})
             top, boxes = pikepdf.OutlineItem(section.bookmark, len(bound.pages), "Fit"), []
             for part in section.parts:
                 places = gatherer.append(part.pages(is_stamped=True), is_foreign=part.is_foreign)
@@ -50,7 +62,7 @@ def bind(sections: Sequence[Section], *, title: str, name: str = "") -> bytes:
                 if len(section.parts) > 1:
                     top.children.append(pikepdf.OutlineItem(part.bookmark, places.start, "Fit"))
             outline.append(top)
-            pages += [(section, own, len(boxes), box) for own, box in enumerate(boxes, 1)]
+            pages += [_section_stamps(section, f"{own}／{len(boxes)}", box) for own, box in enumerate(boxes, 1)]
         stamp(list(bound.pages), list(_stamp_texts(pages, name)))
         with bound.open_outline() as tree:
             tree.root.extend(outline)
@@ -65,13 +77,16 @@ def count_pages(content: bytes) -> int:
         return len(pdf.pages)
 
 
-def _stamp_texts(pages: Sequence[tuple[Section, int, int, str]], name: str) -> Iterator[dict[str, str]]:
-    for number, (section, own, of, box) in enumerate(pages, 1):
-        yield {
-            "left": section.note,
-            "middle": f"{section.label or section.bookmark}　{own}／{of}",
-            "right": f"{number}／{len(pages)}",
-            "box": box,
-            "restriction": section.restriction,
-            "name": name if number == 1 else "",
-        }
+def _section_stamps(section: Section, place: str, box: str) -> dict[str, str]:
+    return {
+        "left": section.note,
+        "middle": f"{section.label or section.bookmark}　{place}",
+        "right": "",  # filled in once the packet's length is known; the order of the keys is that of the PDF's text
+        "box": box,
+        "restriction": section.restriction,
+    }
+
+
+def _stamp_texts(pages: Sequence[dict[str, str]], name: str) -> Iterator[dict[str, str]]:
+    for number, stamps in enumerate(pages, 1):
+        yield stamps | {"right": f"{number}／{len(pages)}", "name": name if number == 1 else ""}

@@ -96,7 +96,11 @@ MEETING = Fields(
         SECRETARIAT: "closed_ground papers_due_on agenda_lock convened_on",
         "the notice of a written meeting states it": "replies_due_on",
     },
-    steers={"it says how meetings are counted": "term series", "a meeting that is over keeps its papers": "status"},
+    steers={
+        "it adds page numbers in a packet": "lists_pages",
+        "it says how meetings are counted": "term series",
+        "a meeting that is over keeps its papers": "status",
+    },
 )
 ITEM = Fields(
     shown="title presenter is_public",

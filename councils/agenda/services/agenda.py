@@ -24,6 +24,7 @@ from councils.agenda.presenters import (
     printed_names,
 )
 from councils.agenda.services.presenters import store_presenters
+from councils.agenda.titles import agenda_title
 from councils.letters.services.meeting_papers import sync_letter_paper
 from councils.meetings.locks import locked_meeting
 from councils.models import (
@@ -149,7 +150,7 @@ def put_on_agenda(meeting: Meeting, proposal: Proposal, *, kind: str, actor: Act
         block,
         actor,
         "put_on_agenda",
-        title=proposal.title,
+        title=agenda_title(proposal),
         subject=subject_of(proposal, kind),
         presenters=build_presenters([proposal.department], "", meeting.held_on),
         proposal=proposal,

@@ -29,7 +29,8 @@ class Column:
 
     `name` is the key in each row. `needed` makes the cell required, `is_date` a date, and `is_short` a narrow input. An
     `is_follow_up` column is shown once an earlier cell has one of its own column's `asking` choices. A column with a
-    `rare_case` is collapsed under that text. An `is_hidden` column contains a key for the program.
+    `rare_case` is collapsed under that text. An `is_hidden` column contains a key for the program. An
+    `is_sparse` column has no key in a row where it is blank, so rows stored before it was added stay valid and equal.
     """
 
     name: str
@@ -42,6 +43,7 @@ class Column:
     is_follow_up: bool = False
     rare_case: str = ""
     is_hidden: bool = False
+    is_sparse: bool = False
 
     def shown(self, row: Mapping[str, str]) -> str:
         """Return the display text of this column's cell in `row`: the choice's label, or the text itself."""
@@ -77,7 +79,12 @@ def clean_rows(
     faults = [f"{n}行目：{fault}" for n, row in enumerate(kept, start=1) for c in columns for fault in _faults(c, row)]
     if faults:
         raise ValidationError([ValidationError(fault, "rows") for fault in faults])
-    return kept
+    return [_without_blanks(row, columns) for row in kept]
+
+
+def _without_blanks(row: Mapping[str, str], columns: Iterable[Column]) -> dict[str, str]:
+    sparse = {column.name for column in columns if column.is_sparse}
+    return {name: text for name, text in row.items() if text or name not in sparse}
 
 
 def _faults(column: Column, row: Mapping[str, str]) -> Iterable[str]:
@@ -123,7 +130,12 @@ class RowsField(models.JSONField):
         return name, "django.db.models.JSONField", args, kwargs
 
     def validate(self, value: Any, model_instance: models.Model | None) -> None:
-        """Raise ValidationError unless the value is a list of valid, already cleaned rows."""
+        """Raise ValidationError unless the value is a list of valid, already cleaned rows.
+
+        As with Django's own fields, one that is not editable is not validated.
+        """
+        if not self.editable:
+            return
         if not isinstance(value, list) or not all(isinstance(row, dict) for row in value):
             raise ValidationError("行の形式が正しくありません。", "rows")
         if clean_rows(value, self.columns) != value:
@@ -175,7 +187,7 @@ class RowsWidget(forms.Widget):
         cells = [data.getlist(each) for each in self.input_names(name)]
         rows = zip_longest(*cells, fillvalue="")
         names = [column.name for column in self.columns]
-        return [dict(zip(names, row, strict=True)) for row in rows if any(row)]
+        return [_without_blanks(dict(zip(names, row, strict=True)), self.columns) for row in rows if any(row)]
 
     def value_omitted_from_data(self, data: Any, files: Any, name: str) -> bool:
         """Return whether the submitted data contains none of the table's inputs."""

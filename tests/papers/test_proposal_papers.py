@@ -46,9 +46,18 @@ def packet_html(rows):
 PAPER = Fields(
     shown="title",
     left_out={"only a paper that marks its changes names it": "baseline_name copied_from"},
-    steers={"it chooses the layout": "proposal layout_code made_on is_supplement heading_choices marks_changes"},
+    steers={
+        "it chooses the layout": "proposal layout_code made_on is_supplement heading_choices marks_changes",
+        "it adds the page of the workflow": "flow_steps",
+    },
 )
-SECTION = Fields(shown="text", left_out={"changes are marked against it": "baseline_text"})
+SECTION = Fields(
+    shown="text",
+    left_out={
+        "changes are marked against it": "baseline_text",
+        "the editor compares the text with it": "sheet_text seen_sheet_text",
+    },
+)
 
 
 def paper_variant(code):

@@ -8,6 +8,7 @@ from django.utils.text import Truncator
 
 from nerima_core.common.detail_urls import HasPage
 from nerima_core.common.municipality import localize_lazy
+from nerima_core.common.row_fields import Column, RowsField
 from nerima_core.common.validators import long_text
 from nerima_core.files.models import StoredFile
 from nerima_core.history.locking import CountedSaves
@@ -15,10 +16,15 @@ from nerima_core.history.models import TrackedModel
 from nerima_core.history.soft_delete import InUseQuerySet
 from nerima_core.organization.scoping import DepartmentScoped
 from registry.records.models.partners import Partner
+from registry.records.models.parts import FLOW_STEPS
 from registry.records.models.proposals import Proposal
 
 MAX_NAME = 200  # characters of an attachment's name
 MAX_ATTACHMENT = 100_000  # characters of an attachment that is kept as text
+FIGURE_NAME = "システム構成図"
+FIGURE_WORD = "構成図"  # an attachment with this in its name is the figure of the paper's workflow
+# The records of one paper may have different workflows: `flow` tells them apart, and `activities` says whose each is.
+PAPER_FLOW_STEPS = (Column("flow", "流れの番号", is_hidden=True), Column("activities", "業務"), *FLOW_STEPS)
 
 
 class OfProposal(DepartmentScoped):
@@ -69,6 +75,8 @@ class Paper(OfProposal, TrackedModel, HasPage):
     copied_from = models.ForeignKey(
         "self", models.PROTECT, null=True, blank=True, related_name="copies", verbose_name="複写元の資料"
     )
+    # Copied from the records until the proposal is approved. A paper approved under an earlier release has none.
+    flow_steps = RowsField("事務処理の流れ", PAPER_FLOW_STEPS, editable=False)
     is_supplement = models.BooleanField("受理後の追加", default=False)
     is_removed = models.BooleanField("削除", default=False)
     lock = models.PositiveIntegerField("保存回数", default=0)
@@ -88,6 +96,11 @@ class Paper(OfProposal, TrackedModel, HasPage):
     def __str__(self) -> str:
         return self.title.replace("\n", "") or "資料（標題未記入）"
 
+    @property
+    def draws_figure(self) -> bool:
+        """Whether a step of its workflow names a party, so that a figure can be drawn."""
+        return any(step.get("source") or step.get("target") for step in self.flow_steps)
+
     @classmethod
     def supplements(cls) -> Q:
         """The papers added after the acceptance."""
@@ -101,6 +114,12 @@ class PaperSection(TrackedModel):
     key = models.SlugField("項目", max_length=40)
     text = models.TextField("文", blank=True, validators=[long_text])
     baseline_text = models.TextField("変更前の文", blank=True, validators=[long_text])
+    # What the records say for this section. None if they have no say in it, as in a paper of an earlier release.
+    sheet_text = models.TextField("記録票の内容", null=True, blank=True, editable=False)
+    # What they said when the section was last reworded or confirmed.
+    seen_sheet_text = models.TextField("確認済みの記録票の内容", blank=True, default="", editable=False)
+
+    BOOKKEEPING = ("sheet_text", "seen_sheet_text")
 
     class Meta:
         verbose_name = "資料の項目"
@@ -109,6 +128,16 @@ class PaperSection(TrackedModel):
 
     def __str__(self) -> str:
         return self.key
+
+    @property
+    def follows_sheets(self) -> bool:
+        """Whether it has the records' own words, and so changes with them."""
+        return self.text == self.sheet_text
+
+    @property
+    def is_outdated(self) -> bool:
+        """Whether the records have changed since somebody reworded it."""
+        return self.sheet_text not in (None, self.text, self.seen_sheet_text)
 
 
 class Side(models.TextChoices):
@@ -185,6 +214,11 @@ class Attachment(CountedSaves, OfProposal, TrackedModel, HasPage):
         return bool(self.text) or (self.file is not None and self.file.discarded_at is None)
 
     @property
+    def is_figure(self) -> bool:
+        """Whether it is the figure (システム構成図) under which a paper's workflow is printed."""
+        return FIGURE_WORD in self.name
+
+    @property
     def is_record(self) -> bool:
         """Whether it is one of the 記録票 of the file (also 「…（案）」): printed from the record, not from here."""
         return self.name.removesuffix("（案）").endswith("記録票")
@@ -220,6 +254,12 @@ class PaperAttachment(TrackedModel):
 
     def __str__(self) -> str:
         return str(self.attachment)
+
+    @property
+    def is_drawn(self) -> bool:
+        """Whether it is the figure that is drawn from the paper's workflow, because no file is attached."""
+        is_free = not (self.is_omitted or self.in_text or self.attachment.file_id)
+        return is_free and self.attachment.is_figure and self.paper.draws_figure
 
 
 class Checklist(CountedSaves, OfProposal, TrackedModel, HasPage):

@@ -29,7 +29,11 @@ ONWARD_PARTNERS = (
     Column("note", "説明"),
 )
 # ＜事務処理の流れ＞: the numbers are those of the figure.
-FLOW_STEPS = (Column("step", "処理", needed=True),)
+FLOW_STEPS = (
+    Column("step", "処理", needed=True),
+    Column("source", "どこから", is_sparse=True),
+    Column("target", "どこへ", is_sparse=True),
+)
 
 # One alternative, whole: 「…から…まで」 or 「…以降継続」 (domain §1.5-8).
 EXACTLY_ONE_PERIOD = (~Q(period_from__start="") & ~Q(period_to__end="") & Q(continues_from__start="")) | (

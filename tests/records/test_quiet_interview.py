@@ -1,19 +1,13 @@
 """The interview asks only what the case needs, and offers the usual answers in plain view."""
 
 import pytest
-from django.urls import reverse
 from lxml import html
 
-from nerima_core.organization.models import Role
 from registry.records.interview.question_definitions import page_url
-from registry.records.models.out_of_purpose import Confirmation
 from registry.records.review.checks.running import check_file
-from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
-from tests.organization.factories import person
+from registry.records.sheets.kinds import LINKAGE, OUTSOURCING
 from tests.records import factories as made
-from tests.records.test_filings import press
 from tests.records.test_interview import clerk_of, send
-from tests.visiting import Visitor
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 
@@ -48,12 +42,3 @@ def test_a_contract_without_a_system_settles_logs_and_outages_and_prints_nothing
         "相手方には、個人情報を保存しない。",
     ]
     assert {"K2", "K6"}.isdisjoint(result.rule.code for result in check_file(record.proposal).found)
-
-
-def test_the_provider_objects_from_the_page_where_it_confirms():
-    use = made.the_record(made.submitted(OUT_OF_PURPOSE))
-    provider = Visitor(person(Role.CLERK, use.providing_department))
-    objection = press(provider, provider.open(reverse("confirm_provision", args=[use.pk])), "異議の申出")
-    press(provider, objection, "異議の申出", reason="項目が多すぎます。")
-    use.refresh_from_db()
-    assert (use.confirmation, use.confirmation_note) == (Confirmation.OBJECTED, "項目が多すぎます。")

@@ -26,7 +26,8 @@ from registry.records.sheets.kinds import kind_of
 class RecordSheet(FilingSheet):
     """The tab that shows one record (記録票) on its proposal's review page.
 
-    `records` are all the proposal's records. `returned` is the record as it was when last sent back for correction.
+    `records` are all the proposal's records. `returned` is the record as this reader last saw it, by default when it
+    was sent back for correction, and `returned_label` names that moment.
     """
 
     def __init__(
@@ -35,12 +36,14 @@ class RecordSheet(FilingSheet):
         records: Sequence[RecordVersion],
         *,
         returned: RecordVersion | None = None,
+        returned_label: str = "差戻し時",
         may_edit: bool = False,
         marks_change: bool = True,
     ) -> None:
         self.record = record
         self.records = records
         self.returned = returned
+        self.returned_label = returned_label
         self.may_edit = may_edit
         self.marks_change = marks_change
         self.kind = kind_of(record)
@@ -57,7 +60,7 @@ class RecordSheet(FilingSheet):
         """
         is_change = self.marks_change and not self.record.is_end
         replaced = filed_against(self.record) if is_change else None
-        states = {BEFORE: replaced, "差戻し時": None if self.may_edit else self.returned}
+        states = {BEFORE: replaced, self.returned_label: None if self.may_edit else self.returned}
         return [(label, version) for label, version in states.items() if version]
 
     @cached_property

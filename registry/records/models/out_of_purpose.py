@@ -18,7 +18,7 @@ from registry.records.models.record_versions import (
     decided_has_number,
     version_constraints,
 )
-from registry.records.states import FINAL, Status
+from registry.records.states import FINAL, UNDER_REVIEW, Status
 
 __all__ = ["Confirmation", "Ground", "OutOfPurposeUse", "OutOfPurposeUseVersion", "UseForm"]
 
@@ -78,6 +78,19 @@ class OutOfPurposeUseVersion(WithPeriod, WithGrounds, RecordVersion):
             decided_has_day("outofpurposeuse_decided_has_day", "council_date"),
             *period_constraints("outofpurposeuse"),
         ]
+
+    @property
+    def is_within_department(self) -> bool:
+        """Whether the department uses its own data, so that its head's approval speaks for both sides."""
+        return self.providing_department_id == self.owner.pk
+
+    @property
+    def asks_provider(self) -> bool:
+        """Whether the providing department has answered, or has to before the office can accept the use."""
+        if self.is_end:
+            return False
+        is_open = self.status in (Status.DRAFT, *UNDER_REVIEW)
+        return self.confirmation != Confirmation.PENDING or (is_open and not self.is_within_department)
 
     @classmethod
     def shared_with(cls, departments: Iterable[int]) -> Q:

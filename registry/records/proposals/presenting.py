@@ -89,8 +89,7 @@ def _out_of_sight(user: User, records: Iterable[RecordVersion]) -> set[RecordVer
 
 
 def _asks_provider(record: RecordVersion) -> bool:
-    """A new use or a change; of an end or a migrated use nothing is asked."""
-    return isinstance(record, OutOfPurposeUseVersion) and not record.is_end and not record.is_migrated
+    return isinstance(record, OutOfPurposeUseVersion) and record.asks_provider and not record.is_migrated
 
 
 def facts(record: RecordVersion) -> list[tuple[str, str]]:

@@ -242,7 +242,7 @@ class ProposalProgress:
         )
 
     def _providers(self) -> Iterator[Step]:
-        uses = [card for card in self.cards if card.kind.code == "out-of-purpose" and not card.record.is_end]
+        uses = [card for card in self.cards if card.kind.code == "out-of-purpose" and card.record.asks_provider]
         if not uses:
             return
         if self.status not in FINAL:

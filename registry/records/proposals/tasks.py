@@ -9,6 +9,7 @@ from datetime import datetime
 from typing import TYPE_CHECKING, TypedDict, cast
 
 from django.db.models import Q, QuerySet
+from django.db.models.functions import Coalesce
 from django.urls import reverse_lazy
 from django.utils import timezone
 from django.utils.text import Truncator
@@ -80,7 +81,11 @@ class ProvisionsToConfirm(TaskSource):
     detail = "{row.department_name}が「{row.activity_name}」に使う予定で、回答を待っています"
     related = ["proposal__department__parent"]
     can_return = True
-    queryset = models.OutOfPurposeUseVersion.objects.filter(confirmation=Confirmation.PENDING, ends_on__isnull=True)
+    queryset = models.OutOfPurposeUseVersion.objects.filter(
+        ~Q(providing_department=Coalesce("proposal__transferred_to", "proposal__department")),
+        confirmation=Confirmation.PENDING,
+        ends_on__isnull=True,
+    )
 
     def task(self, row: models.OutOfPurposeUseVersion) -> Task:
         return self.line(row, state=(row.status, row.get_confirmation_display()))

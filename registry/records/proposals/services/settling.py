@@ -234,7 +234,7 @@ def awaiting_provider(records: Iterable[RecordVersion]) -> list[OutOfPurposeUseV
         record
         for record in records
         if isinstance(record, OutOfPurposeUseVersion)
-        and not record.is_end  # nothing is asked of the provider any more
+        and record.asks_provider
         and record.confirmation != Confirmation.CONFIRMED
     ]
 

@@ -132,7 +132,7 @@ def hand_in(
             record.save_as(actor, action=action)
         if is_asked and record.providing_department is not None:
             providers.add(record.providing_department)
-    for department in providers:
+    for department in providers - {proposal.owner}:
         ask_provider(proposal, department, actor=actor)
     return move(proposal, Status.SUBMITTED, actor=actor, action=action, reason=note, form_date=day, records=records)
 

@@ -54,8 +54,8 @@ class StepView(ProposalStep):
 
     template_name = "records/step.html"
 
+    def get_sheets(self) -> list[RecordSheet]:
+        return [RecordSheet(record, self.records) for record in self.records]
+
     def page_context(self, form: StepForm) -> dict[str, Any]:
-        return super().page_context(form) | {
-            "merges": list(merge_notes(self.records)),
-            "sheets": [RecordSheet(record, self.records) for record in self.records],
-        }
+        return super().page_context(form) | {"merges": list(merge_notes(self.records)), "sheets": self.get_sheets()}

@@ -2,14 +2,18 @@
 
 from typing import Any
 
+from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.functional import cached_property
 
+from nerima_core.common.views import htmx_redirect
 from nerima_core.web.forms import StepForm
 from registry.filing.procedure.later_writes import Scope
 from registry.filing.procedure.views import RemaindersMixin
+from registry.records.filings.sheets import RecordSheet
 from registry.records.models import OutOfPurposeUseVersion, Proposal, RecordVersion
 from registry.records.proposals.forms.steps import ConfirmForm, DecideForm, FulfilForm, RejectForm, ReportForm
+from registry.records.proposals.provider_answers import ProviderAnswer, last_answer
 from registry.records.proposals.services import conditions, settling, steps, undoing
 from registry.records.proposals.views.step_base import StepView
 from registry.records.states import Status
@@ -142,6 +146,23 @@ class ProviderStepView(StepView):
     def records(self) -> list[RecordVersion]:
         return [self.object]
 
+    @cached_property
+    def last_answer(self) -> ProviderAnswer | None:
+        return last_answer(self.object)
+
+    @property
+    def note_key(self) -> str:
+        """The session key under which a typed opinion goes from the consent's page to the objection's."""
+        return f"objection-{self.object.pk}"
+
+    def get_sheets(self) -> list[RecordSheet]:
+        """Return the use's sheet, with what has changed since the department answered it."""
+        seen = self.last_answer.use if self.last_answer and self.last_answer.use == self.object else None
+        return [RecordSheet(self.object, self.records, returned=seen, returned_label="前回の回答時")]
+
+    def page_context(self, form: StepForm) -> dict[str, Any]:
+        return super().page_context(form) | {"last_answer": self.last_answer}
+
 
 class ConfirmProvisionView(ProviderStepView):
     service = steps.confirm_provision
@@ -154,8 +175,18 @@ class ConfirmProvisionView(ProviderStepView):
     )
     success_message = "提供課の確認を登録しました。"
 
+    def get_initial(self) -> dict[str, Any]:
+        """Offer the earlier condition again, because a new consent replaces it."""
+        return {"note": self.last_answer.condition} if self.last_answer else {}
+
+    def form_valid(self, form: StepForm) -> HttpResponse:
+        if "object" not in self.request.POST:
+            return super().form_valid(form)
+        self.request.session[self.note_key] = form.cleaned_data["note"]
+        return htmx_redirect(self.request, reverse("object_to_provision", args=[self.object.pk]))
+
     def page_context(self, form: StepForm) -> dict[str, Any]:
-        return super().page_context(form) | {"objection_url": reverse("object_to_provision", args=[self.object.pk])}
+        return super().page_context(form) | {"may_object": True}
 
 
 class ObjectToProvisionView(ProviderStepView):
@@ -166,3 +197,10 @@ class ObjectToProvisionView(ProviderStepView):
         "使わせることに同意できない理由を、課として情報公開課に伝えます。同意するまで、この案件は受理されません。"
     )
     success_message = "異議を申し出ました。"
+
+    def get_initial(self) -> dict[str, Any]:
+        return {"reason": self.request.session.get(self.note_key, "")}
+
+    def finish(self, result: object) -> object:
+        self.request.session.pop(self.note_key, None)
+        return super().finish(result)

@@ -279,7 +279,7 @@ class RecordTimeline(Timeline):
         if self.kind is OUT_OF_PURPOSE:
             if sheet.consent_ends_on:
                 yield f"提供課の同意は、{format_date(sheet.consent_ends_on)}までです。"
-            elif on is None or (on > plan.day) == plan.is_end:
+            elif not sheet.is_within_department and (on is None or (on > plan.day) == plan.is_end):
                 yield f"提供課（{sheet.providing_department_name}）の予定より長くなります。提供課に通知します。"
 
     def _remarks_on_day(self, plan: Plan, on: date) -> Iterator[str]:

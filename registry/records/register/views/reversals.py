@@ -32,7 +32,7 @@ def possible_undo_actions(record: Any) -> tuple[str, ...]:
         "undo_contract": hasattr(record, "contract_number") or getattr(record, "may_name_partner", False),
         "undo_completion": record.is_migrated,
         "undo_migration": record.is_migrated,
-        "withdraw_consent": is_use,
+        "withdraw_consent": is_use and not record.is_within_department,
         "undo_consent_withdrawal": record.consent_ends_on is not None,
         "undo_provider_answer": is_use and not record.is_end and record.confirmation != Confirmation.PENDING,
     }

@@ -224,9 +224,21 @@ class NumberForm(StepForm):
 
 
 class AbolishActivityForm(AbolitionForm):
-    """業務の廃止: from which day, and why."""
+    """業務の廃止: from which day, why, and whether the files that only this activity uses are kept."""
 
     on = day_field("廃止年月日（この日から廃止）", "3月31日まで行う業務は、4月1日です。例：R5.4.1")
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        names = [name for one in transitions.REGISTERS.values() for name in one.names_used_only_by(self.version)]
+        if names:
+            self.fields["keeps_files"] = forms.TypedChoiceField(
+                label=f"ファイル{''.join(f'「{name}」' for name in names)}は、廃止の後も保有しますか",
+                choices=[("False", "保有しない（ファイルも廃止する）"), ("True", "保存期間などのため、保有を続ける")],
+                coerce=lambda answer: answer == "True",
+                widget=forms.RadioSelect,
+                help_text="保有を続けるファイルは、登録と公表が続きます。保有をやめるときに、ファイルを廃止します。",
+            )
 
 
 NOTICE = tuple(NoticeFields.base_fields)

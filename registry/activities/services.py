@@ -108,7 +108,7 @@ def register_activity(
         if records := transitions.records_ending_with(version, on):
             timeline_of(records[0]).end_with(version, records, on, route, actor)
         version_writes.close_request(version, write, on_paper)
-        abolish_activity(last, on=on, reason=version.end_reason, actor=actor)
+        abolish_activity(last, on=on, reason=version.end_reason, keeps_files=version.keeps_files, actor=actor)
         transitions.register_companions(version, on=on, actor=actor, reason=reason, on_paper=on_paper)
         return version
     version.number_as_printed = version.number_as_printed or number
@@ -150,18 +150,20 @@ def revise_activity(
 
 
 @transaction.atomic
-def request_activity_abolition(version: ActivityVersion, *, on: date, reason: str, actor: Actor) -> ActivityVersion:
+def request_activity_abolition(
+    version: ActivityVersion, *, on: date, reason: str, actor: Actor, keeps_files: bool = False
+) -> ActivityVersion:
     """業務の廃止の申請: from `on`, with its 記録票 and the files that serve nothing else; it is taken off the others.
 
+    With `keeps_files`, the files that serve nothing else stay registered.
     It is handed on. Raises as `revise_activity`, and ValidationError for a day that is not after the version's first.
     """
     version = lock_and_authorize(version, actor, "request_activity_abolition", ["activity"])
     if version.activity.versions.filter(status__in=UNDECIDED).exists():
         raise DomainError(_UNDER_WAY)
     _ending(version, on)
-    request = _draft_after(
-        version, version.department, WriteContext(actor, "request_activity_abolition", reason), ends_on=on
-    )
+    write = WriteContext(actor, "request_activity_abolition", reason)
+    request = _draft_after(version, version.department, write, ends_on=on, keeps_files=keeps_files)
     for register in transitions.REGISTERS.values():
         register.follow_abolition(request, actor)
     return transitions.hand_on(request, actor=actor)
@@ -174,8 +176,9 @@ def _draft_after(
     *,
     starts_on: date | None = None,
     ends_on: date | None = None,
+    keeps_files: bool = False,
 ) -> ActivityVersion:
-    draft = ActivityVersion(activity=version.activity, replaces=version, department=department)
+    draft = ActivityVersion(activity=version.activity, replaces=version, department=department, keeps_files=keeps_files)
     draft.is_searchable = version.is_searchable
     draft.custom_values = version.custom_values
     transitions.register_of(draft).set_requested_day(draft, starts_on)
@@ -205,7 +208,9 @@ def number_activity(version: ActivityVersion, *, number: str, actor: Actor) -> A
 
 
 @transaction.atomic
-def abolish_activity(version: ActivityVersion, *, on: date, reason: str, actor: Actor) -> ActivityVersion:
+def abolish_activity(
+    version: ActivityVersion, *, on: date, reason: str, actor: Actor, keeps_files: bool = False
+) -> ActivityVersion:
     """業務の廃止: from `on` the business is no longer in force; its number is never given out again.
 
     Versions of reorganisations to come, on that day or later, never come into force. Raises ReasonRequired,
@@ -219,6 +224,7 @@ def abolish_activity(version: ActivityVersion, *, on: date, reason: str, actor: 
         write = WriteContext(actor, moving.ACTION, f"{format_date(on)}の廃止により、効力を生じない")
         version_writes.validate_and_save(move, write, status=FilingStatus.WITHDRAWN, valid_from=None, valid_to=None)
     version.valid_to = version.abolished_on = on
+    version.keeps_files = keeps_files
     version.abolition_reason = actions.reason_or_label("abolish_activity", reason)
     version.store_as(actor, action="abolish_activity", reason=reason)
     text = (

@@ -96,7 +96,7 @@ class AbolishActivityView(steps.AbolishView, ActivityStepView):
 class RequestActivityAbolitionView(steps.RequestAbolitionView, AbolishActivityView):
     service = services.request_activity_abolition
     explanation = (
-        "記録票と、この業務のみが利用する個人情報ファイルも、合わせて終了します。"
+        "記録票も、合わせて終了します。この業務のみが利用する個人情報ファイルは、保有を続ける場合を除き、廃止します。"
         "他の業務も利用するファイルからは、この業務を外します。"
     )
 

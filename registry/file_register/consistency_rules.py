@@ -19,7 +19,9 @@ from registry.activities.consistency.rules import CHANGE, OFFICE, Inconsistency,
 from registry.activities.consistency.sources import RelatedVersions
 from registry.activities.models import ActivityVersion
 from registry.file_register.models import FileActivity, PersonalFile, PersonalFileVersion, PublicEntry
+from registry.filing.plan_changes.services import CALL_OFF
 from registry.filing.states import UNDECIDED
+from registry.filing.timeline import LATE_CALL_OFF
 
 # Before the Act, the registers recorded 要注意情報, which is defined differently from sensitive information.
 SENSITIVE_SINCE = next(one.first for one in regime.TABLE if one.regime is regime.Regime.ACT) or date.min
@@ -56,7 +58,8 @@ class FileRule(Rule):
 class FilesOfAbolished(FileRule, LeftoverRowsRule):
     """Finds the files that are still linked to an abolished activity.
 
-    The office abolishes a file that no activity uses any more. Any other file is changed by its department.
+    The office abolishes a file that no activity uses any more, unless it is kept on purpose. Any other file is changed
+    by its department.
     """
 
     code, relation, advice = "abolished-file", "利用する業務", ""
@@ -65,14 +68,37 @@ class FilesOfAbolished(FileRule, LeftoverRowsRule):
         links = FileActivity.objects.filter(is_linked=True, activity__in=activities)
         return PersonalFileVersion.objects.as_of(day).filter(pk__in=links.values("version"))
 
+    def rows(self, day: date) -> QuerySet:
+        return super().rows(day).filter(self._is_still_used() | ~self._is_kept())
+
+    def _is_still_used(self) -> Exists:
+        abolished = ActivityVersion.objects.filter(abolished_on__isnull=False).values("activity")
+        links = FileActivity.objects.filter(version=OuterRef("pk"), is_linked=True)
+        return Exists(links.exclude(activity__in=abolished))
+
+    def _is_kept(self) -> Q:
+        """Return a filter for files that were kept with an abolition, or whose own was called off afterwards."""
+        is_linked = Q(activity__file_links__version=OuterRef("pk"), activity__file_links__is_linked=True)
+        # The answer is about the files that the activity's department held, wherever they have moved since.
+        holders = PersonalFileVersion.objects.filter(file=OuterRef(OuterRef("file"))).values("department")
+        kept = ActivityVersion.objects.filter(
+            is_linked, abolished_on__isnull=False, keeps_files=True, department__in=holders
+        )
+        links = FileActivity.objects.filter(version=OuterRef(OuterRef(OuterRef("pk"))), is_linked=True)
+        abolished_later = ActivityVersion.history.filter(
+            activity__in=links.values("activity"), action="abolish_activity", history_date__gt=OuterRef("history_date")
+        )
+        called_off = PersonalFile.history.filter(
+            ~Exists(abolished_later), id=OuterRef("file"), action__in=[CALL_OFF, LATE_CALL_OFF]
+        )
+        return Q(Exists(kept)) | Q(Exists(called_off))
+
     def read(self, rows: QuerySet) -> QuerySet:
         is_published = Exists(PublicEntry.objects.filter(file=OuterRef("file"), removed_on=None))
         is_being_changed = Exists(PersonalFileVersion.objects.filter(file=OuterRef("file"), status__in=UNDECIDED))
         trail = PersonalFileVersion.history.filter(id=OuterRef("pk")).order_by("history_id")
         entered_at = Subquery(trail.values("history_date")[:1])
-        abolished = ActivityVersion.objects.filter(abolished_on__isnull=False).values("activity")
-        lasting = FileActivity.objects.filter(version=OuterRef("pk"), is_linked=True).exclude(activity__in=abolished)
-        read = super().read(rows).annotate(is_still_used=Exists(lasting))
+        read = super().read(rows).annotate(is_still_used=self._is_still_used())
         return read.annotate(is_published=is_published, is_being_changed=is_being_changed, entered_at=entered_at)
 
     def links(self, rows: Sequence[Any]) -> Iterable[tuple[int, int]]:

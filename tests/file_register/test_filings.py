@@ -189,8 +189,9 @@ def test_a_department_asks_for_the_end_of_an_activity_with_what_hangs_on_it(w):
     entry, clerk = published(own), browser(w.clerk)
     url = reverse("request_activity_abolition", args=[ending.pk])
     assert url in clerk.get(transitions.page_of(ending)).text
-    assert own.name in clerk.post(url, {"on": "R4.4.1", **REASON}).context["form"].errors["on"][0]
-    clerk.post(url, {"on": today, **REASON})
+    answers = REASON | {"keeps_files": "False"}
+    assert own.name in clerk.post(url, {"on": "R4.4.1", **answers}).context["form"].errors["on"][0]
+    clerk.post(url, {"on": today, **answers})
     request = ending.replaced_by.get()
     assert "手続中の廃止" in clerk.get(transitions.page_of(own)).text
     transitions.send_back(request, actor=w.head, **REASON)

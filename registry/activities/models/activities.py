@@ -211,6 +211,8 @@ class ActivityVersion(DepartmentScoped, FiledVersion):
     registered_on = models.DateField("登録年月日", null=True, blank=True)
     abolished_on = models.DateField("廃止年月日", null=True, blank=True, db_index=True)
     abolition_reason = models.TextField("廃止の理由", blank=True)
+    # Answered with an abolition or its request, for the department's files that no other activity uses.
+    keeps_files = models.BooleanField("廃止後のファイルの保有", default=False, editable=False)
     return_reason = models.TextField("差戻しの理由", blank=True)
     source_note = models.CharField("出典・注記", max_length=200, blank=True)
 

@@ -60,6 +60,10 @@ class Files(CustomFieldRegister):
         busy = steps.files_to_follow(activity, actor).filter(file__versions__status__in=UNDECIDED)
         return f"ファイル{named(busy)}の変更が手続中です。登録または取下げの後に申請してください。" if busy else ""
 
+    def names_used_only_by(self, activity: ActivityVersion) -> list[str]:
+        files = steps.files_without_end(activity.activity_id).filter(department=activity.department_id)
+        return list(files.filter(~steps.serves_another(activity.activity_id)).values_list("name", flat=True))
+
     def follow_abolition(self, request: Any, actor: Actor) -> None:
         steps.follow_abolition(request, actor)
 

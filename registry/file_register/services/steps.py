@@ -5,7 +5,7 @@ from datetime import date
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.db.models import QuerySet
+from django.db.models import Exists, OuterRef, QuerySet
 from django.urls import reverse
 from django.utils import timezone
 
@@ -20,7 +20,7 @@ from nerima_core.organization.models.departments import heir_for
 from nerima_core.organization.municipality import organ_name
 from nerima_core.organization.paper_approvals import PaperApproval
 from registry.activities.models import Activity, ActivityVersion
-from registry.file_register.models import PersonalFileVersion
+from registry.file_register.models import FileActivity, PersonalFileVersion
 from registry.file_register.services.counting import hold_count, inherit_counts
 from registry.file_register.services.drafting import COPIED, EDITABLE, follow_split, link_activities
 from registry.filing.procedure import transitions, version_writes
@@ -131,15 +131,28 @@ def request_file_abolition(version: PersonalFileVersion, *, on: date, reason: st
     return transitions.hand_on(request, actor=actor)
 
 
-def files_to_follow(activity: int, actor: Actor) -> QuerySet[PersonalFileVersion]:
-    """The last versions of the actor's files that serve the business and have no end."""
+def files_without_end(activity: int) -> QuerySet[PersonalFileVersion]:
+    """Return the last versions of the files that serve the activity and have no end."""
     newest = PersonalFileVersion.objects.all().serving(activity).filter(status=FilingStatus.REGISTERED, valid_to=None)
-    return rules.permitted(newest.order_by("pk"), actor, "request_file_abolition")
+    return newest.order_by("pk")
+
+
+def serves_another(activity: int) -> Exists:
+    """Return a filter for the file versions that also serve an activity other than this one, and without an end."""
+    links = FileActivity.objects.filter(version=OuterRef("pk"), is_linked=True).exclude(activity=activity)
+    going_on = ActivityVersion.objects.filter(status=FilingStatus.REGISTERED, valid_to=None)
+    return Exists(links.filter(activity__in=going_on.values("activity")))
+
+
+def files_to_follow(activity: int, actor: Actor) -> QuerySet[PersonalFileVersion]:
+    """Return those of `files_without_end` whose abolition the actor may request."""
+    return rules.permitted(files_without_end(activity), actor, "request_file_abolition")
 
 
 def follow_abolition(request: ActivityVersion, actor: Actor) -> None:
     """Draft, to go with a business's request for 廃止, the end of each file of the actor's that serves nothing else.
 
+    Such a file is left alone if the request keeps it.
     The business is taken off their other files. Those of other departments become these departments' tasks.
     """
     write, files = (
@@ -150,11 +163,12 @@ def follow_abolition(request: ActivityVersion, actor: Actor) -> None:
         lock_parents(version)
     if obstacle := transitions.REGISTERS[PersonalFileVersion].abolition_obstacle(request.activity_id, actor):
         raise DomainError(obstacle)
+    shared = set(files.filter(serves_another(request.activity_id)))
     for version in files:
-        others = [one for one in version.activities if one != request.activity]
-        if ActivityVersion.objects.filter(activity__in=others, status=FilingStatus.REGISTERED, valid_to=None).exists():
+        if version in shared:
+            others = [one for one in version.activities if one != request.activity]
             _draft_after(version, replace(write, action="revise_personal_file"), others, request)
-        else:
+        elif not request.keeps_files:
             _draft_after(version, write, version.activities, request, request.ends_on)
 
 

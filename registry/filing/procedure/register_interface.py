@@ -337,6 +337,10 @@ class Register(Timeline):
         """
         return ""
 
+    def names_used_only_by(self, activity: Version) -> list[str]:
+        """Return the names of this register's entries that belong to the activity's department and serve no other."""
+        return []
+
     def follow_abolition(self, request: Any, actor: Actor) -> None:
         """Draft the changes to this register's entries that go with a `request` to abolish an activity (廃止).
 

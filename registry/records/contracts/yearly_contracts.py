@@ -7,7 +7,8 @@ from datetime import date, timedelta
 from typing import Any, cast
 from zlib import crc32
 
-from django.db.models import Exists, F, OuterRef, Q, QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet, Value
+from django.db.models.functions import Coalesce
 from django.utils import timezone
 
 from nerima_core.common import fiscal_year
@@ -28,6 +29,7 @@ from registry.records.models import (
     RenewalBatch,
     RenewalLine,
 )
+from registry.records.models.endings import activity_abolished_by
 from registry.records.models.record_versions import end_in_effect
 from registry.records.models.renewals import (
     OPEN,
@@ -76,7 +78,8 @@ class Contract:
 def renewal_candidates(day: date) -> QuerySet[OutsourcingVersion]:
     """Return the outsourcing versions that may be due for renewal around `day`; `due` narrows them further.
 
-    Excluded are versions that ended over a year ago, have a change or an end filed, or are confirmed to end.
+    Excluded are versions that ended over a year ago, have a change or an end filed, are confirmed to end, or end
+    with their activity.
     """
     return _running_out(day).filter(~has_change_or_end(OutsourcingVersion))
 
@@ -128,8 +131,10 @@ def _running_out(day: date) -> QuerySet[OutsourcingVersion]:
     # A record that had already ended when it was migrated needs no renewal.
     lasted = Q(valid_to__gt=since) & (Q(proposal__migrated_on=None) | Q(proposal__migrated_on__lt=F("valid_to")))
     answers = PeriodEnd.objects.filter(outsourcingversion=OuterRef("pk"), until=OuterRef("valid_to"))
+    next_term = Coalesce(OuterRef("valid_to"), Value(max(day, _last_year_end(day) + _DAY)))
     return OutsourcingVersion.objects.filter(
         may_end,
+        ~activity_abolished_by(next_term),
         Q(valid_to=None) | lasted,
         ~Exists(answers.filter(answer=EndingAnswer.ENDS)),
         valid_from__isnull=False,
@@ -184,8 +189,13 @@ def _last_day(record: Any, day: date) -> date | None:
     return last if record.contract_renewal or _ends_a_year(last) else None
 
 
+def _last_year_end(day: date) -> date:
+    """Return the latest end of a fiscal year that is past on `day`, or at most `AHEAD` away."""
+    return fiscal_year.last_day(fiscal_year.of(day + AHEAD + _DAY) - 1)
+
+
 def _end_of_year(record: Any, day: date) -> date | None:
-    last = fiscal_year.last_day(fiscal_year.of(day + AHEAD + _DAY) - 1)
+    last = _last_year_end(day)
     goes_by_years = record.last_day is None or _ends_a_year(record.last_day)
     return last if goes_by_years and last >= max(record.valid_from, record.proposal.migrated_on or date.min) else None
 

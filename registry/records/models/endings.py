@@ -4,11 +4,13 @@ from datetime import timedelta
 
 from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q
+from django.db.models.expressions import Combinable
 
 from nerima_core.common.validators import reason_text
 from nerima_core.history.models import TrackedModel
 from nerima_core.history.periods import PeriodQuerySet, period_is_not_empty
+from registry.activities.models import ActivityVersion
 from registry.records.models.about import COLUMNS, AboutRecord, exactly_one
 
 MOST_DAYS = 366
@@ -71,3 +73,8 @@ class PeriodEnd(AboutRecord, TrackedModel):
 
     def __str__(self) -> str:
         return f"{self.record}（{self.until - timedelta(days=1)}まで）"
+
+
+def activity_abolished_by(day: Combinable) -> Exists:
+    """Return a filter for the records whose activity is abolished from `day` or earlier, so that they cannot go on."""
+    return Exists(ActivityVersion.objects.filter(activity=OuterRef("activity"), abolished_on__lte=day))

@@ -18,6 +18,7 @@ from nerima_core.web.tasks import reminders
 from registry.records.linked_contracts.sheets import paired_sheet, paired_sheet_errors
 from registry.records.models import EndingAnswer, LinkageVersion, PeriodEnd, RecordVersion, ReminderDay
 from registry.records.models.about import column_of
+from registry.records.models.endings import activity_abolished_by
 from registry.records.proposals.services.locks import locked_record
 from registry.records.register.services.record_ends import end_record
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, RecordKind
@@ -62,7 +63,7 @@ def _left_open(kind: RecordKind, records: QuerySet) -> QuerySet:
     column = kind.model._meta.model_name
     same_end = {column: OuterRef("pk"), "until": OuterRef("valid_to")}
     said_to_end = Exists(PeriodEnd.objects.filter(answer=EndingAnswer.ENDS, **same_end))
-    return records.exclude(pk__in=followed).exclude(said_to_end)
+    return records.exclude(pk__in=followed).exclude(said_to_end).exclude(activity_abolished_by(OuterRef("valid_to")))
 
 
 def send_reminders(day: date, *, actor: Actor = SYSTEM) -> int:

@@ -1,0 +1,96 @@
+"""An activity's abolition settles whether its records go on and whether its files stay, so nobody is asked again."""
+
+from datetime import timedelta
+from types import SimpleNamespace
+
+import pytest
+from django.urls import reverse
+
+from nerima_core.common.wareki import PartialDate
+from nerima_core.organization.models import Role
+from registry.activities.services import abolish_activity, request_activity_abolition
+from registry.file_register.models import PersonalFileVersion
+from registry.filing.plan_changes import services as plan_changes
+from registry.filing.procedure import transitions
+from registry.filing.timeline import timeline_of
+from registry.records.contracts.yearly_contracts import contracts_of
+from registry.records.register.services.endings import ending, run_out
+from registry.records.sheets.kinds import OUTSOURCING
+from tests.file_register.factories import registered_file
+from tests.home.dashboards import tasks
+from tests.organization.factories import person
+from tests.records import factories as made
+from tests.records.contracts import LAST, NEXT, TODAY
+from tests.records.test_filings import press
+from tests.records.test_one_change import accept
+from tests.registry.factories import registered_activity
+from tests.visiting import Visitor
+
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
+WHY = "給付の終了"
+
+
+@pytest.fixture
+def ward():
+    own = made.section("収納課")
+    activity = registered_activity(own, number_as_printed="9004-06")
+    users = {"clerk": person(Role.CLERK, own), "head": person(Role.HEAD, own), "office": person(Role.OFFICE)}
+    return SimpleNamespace(own=own, activity=activity, **users)
+
+
+def register(ward, request):
+    request.refresh_from_db()
+    if request.status == "awaiting_head":
+        transitions.approve(request, actor=ward.head)
+    transitions.register(request, on=request.ends_on, actor=ward.office)
+
+
+def advice(ward):
+    """Return the advice on files that the office's home gives once the activity is over."""
+    return [task.detail for task in tasks(ward.office, "misfits", NEXT + timedelta(days=1))]
+
+
+def test_a_request_asks_whether_the_file_is_kept_and_a_kept_file_stays_without_advice(ward):
+    file = registered_file(ward.own, activities=[ward.activity.activity])
+    clerk = Visitor(ward.clerk)
+    page = clerk.open(reverse("request_activity_abolition", args=[ward.activity.pk]))
+    page = press(clerk, page, "廃止を申請", on=str(NEXT), reason=WHY)
+    assert list(page.response.context["form"].errors) == ["keeps_files"]
+    press(clerk, page, "廃止を申請", keeps_files="True")
+    register(ward, ward.activity.replaced_by.get())
+    assert list(PersonalFileVersion.objects.as_of(NEXT)) == [file]
+    assert advice(ward) == []
+
+
+def test_an_activity_without_a_file_of_its_own_is_not_asked_about_files(ward):
+    registered_file(ward.own, activities=[ward.activity.activity, registered_activity(ward.own).activity])
+    page = Visitor(ward.clerk).open(reverse("request_activity_abolition", args=[ward.activity.pk]))
+    assert "keeps_files" not in page.response.context["form"].fields
+
+
+@pytest.mark.parametrize("keeps_files", [True, False])
+def test_the_office_is_advised_to_abolish_only_a_file_that_is_not_kept(ward, keeps_files):
+    registered_file(ward.own, activities=[ward.activity.activity])
+    abolish_activity(ward.activity, on=NEXT, reason=WHY, keeps_files=keeps_files, actor=ward.office)
+    assert len(advice(ward)) == (not keeps_files)
+
+
+def test_a_file_whose_abolition_was_called_off_is_kept(ward):
+    file = registered_file(ward.own, activities=[ward.activity.activity])
+    register(ward, request_activity_abolition(ward.activity, on=NEXT, reason=WHY, actor=ward.clerk))
+    (end,) = timeline_of(file).plans(timeline_of(file).versions(file), TODAY)
+    change = plan_changes.submit_plan_change(end, on=None, chosen=(), reason="監査のため", actor=ward.head)
+    plan_changes.accept_plan_change(change, actor=ward.office)
+    assert list(PersonalFileVersion.objects.as_of(NEXT)) == [file]
+    assert advice(ward) == []
+
+
+@pytest.mark.parametrize(("days_left", "is_asked"), [(0, False), (30, True)])
+def test_a_contract_is_renewed_only_if_its_activity_outlasts_it(ward, days_left, is_asked):
+    values = {"activity_name": ward.activity.name, "activity_number": "9004-06", "continues_from": ""}
+    values |= {"period_from": PartialDate.of(TODAY - timedelta(days=200)), "period_to": PartialDate.of(LAST)}
+    accept(made.draft(OUTSOURCING, department=ward.own, contract_renewal="yearly", **values, **made.CONFIRMED))
+    day = NEXT + timedelta(days=days_left)
+    register(ward, request_activity_abolition(ward.activity, on=day, reason=WHY, actor=ward.clerk))
+    asked = [contracts_of(ward.own, TODAY), ending(OUTSOURCING, TODAY, 90), run_out(OUTSOURCING, TODAY, NEXT)]
+    assert [bool(rows) for rows in asked] == [is_asked] * 3

@@ -2,6 +2,7 @@
 
 from datetime import date
 
+from django.core.validators import validate_email
 from django.db import models
 
 from nerima_core.common.detail_urls import HasPage
@@ -30,6 +31,14 @@ POLICIES = (
     Column("established_on", "制定日", is_date=True),
     Column("revised_on", "改定日", is_date=True),
 )
+CONTACT_FIELDS = ("contact_section", "contact_telephone", "contact_email")
+
+
+class ContactField(models.CharField):
+    """A part of a partner's contact for incidents. Histories and the admin have more readers, and so hide its value."""
+
+    def in_words(self, text: str) -> str:
+        return "（非表示）"
 
 
 class Partner(CountedSaves, TrackedModel, HasPage):
@@ -45,6 +54,9 @@ class Partner(CountedSaves, TrackedModel, HasPage):
     certifications = RowsField("認証", CERTIFICATIONS)
     # 個人情報保護方針、情報セキュリティ方針…: named once, and named again on every paper that attaches them.
     policies = RowsField("方針などの文書", POLICIES)
+    contact_section = ContactField("事故時の連絡先（部署）", max_length=100, blank=True)
+    contact_telephone = ContactField("事故時の連絡先（電話番号）", max_length=100, blank=True)
+    contact_email = ContactField("事故時の連絡先（メール）", max_length=254, blank=True, validators=[validate_email])
     note = models.TextField("備考", blank=True, validators=[long_text])
     successor = models.ForeignKey(
         "self", models.PROTECT, null=True, blank=True, related_name="predecessors", verbose_name="承継先"

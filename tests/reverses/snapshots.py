@@ -18,7 +18,6 @@ from nerima_core.history import chain
 from nerima_core.history.encrypted_texts import decrypted, keyed_columns
 from nerima_core.organization.models import Assignment, Department, User
 from tests.reverses.views import views
-from tests.reverses.ward import WATCHERS
 from tests.writes import rolled_back
 
 _READ = re.compile(r'(?:FROM|JOIN) "(\w+)"')
@@ -88,8 +87,9 @@ def _without_times(rows):
 class Observer:
     """Follows the writes of one ward. All of them must go through `writing`, and all rollbacks through `trial`."""
 
-    def __init__(self, ward):
-        self.watchers = {who: getattr(ward, who).pk for who in WATCHERS}
+    def __init__(self, watchers, views=views):
+        """`watchers` has the people whose tasks are compared, by name."""
+        self.watchers, self.views_of = {who: user.pk for who, user in watchers.items()}, views
         self.contents, self.fields = {}, {}  # by table: what stands for its content, and the rows that users see
         self.views, self.selects, self.readings = {}, {}, defaultdict(list)
         self._read_tables(tracked())
@@ -141,7 +141,7 @@ class Observer:
             users = User.objects.in_bulk(self.watchers.values())
             places = defaultdict(int)  # several task sources may have one code
             self.views[key] = []
-            for name, user, read in views({who: users[pk] for who, pk in self.watchers.items()}, today):
+            for name, user, read in self.views_of({who: users[pk] for who, pk in self.watchers.items()}, today):
                 places[name] += 1
                 reach = user and (user.pk, frozenset(user.roles_today), frozenset(user.department_ids_today))
                 self.views[key].append((places[name], (name, reach, read)))

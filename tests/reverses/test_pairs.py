@@ -12,7 +12,7 @@ from tests.reverses import tables
 from tests.reverses.not_run import NOT_RUN
 from tests.reverses.running import faults_of
 from tests.reverses.snapshots import Observer
-from tests.reverses.ward import build_ward
+from tests.reverses.ward import WATCHERS, build_ward
 from tests.wards import standing
 
 SUBJECTS = [module.name for module in iter_modules(tables.__path__)]
@@ -27,7 +27,7 @@ def run(django_db_setup, django_db_blocker):
     with standing(build_ward, django_db_blocker) as ward, pytest.MonkeyPatch.context() as patched:
         # A kept result makes no query, so the observer would not learn which tables it follows from.
         patched.setattr(ResultCache, "get", lambda memo, key, compute, trail=None: compute())
-        observer = Observer(ward)
+        observer = Observer({who: getattr(ward, who) for who in WATCHERS})
         yield lambda pairs: faults_of(pairs, ward, observer)
 
 

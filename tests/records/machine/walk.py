@@ -25,7 +25,7 @@ from registry.activities.transfers.services import complete_due_transfers
 from registry.records.register.services.endings import send_reminders
 from tests.ending import end_transaction
 from tests.records.machine import invariants, lists, pages, plan_invariants
-from tests.records.machine.goals import KINDS_OF_STEP, WAYS, ended
+from tests.records.machine.goals import WAYS, ended
 from tests.records.machine.open_cases import open_cases
 from tests.records.machine.owners import has_no_staff_yet
 from tests.records.machine.start import prepare
@@ -72,6 +72,8 @@ def tried():
 class Walk:
     """It counts in `tally`, which walks may share; `log` has its steps in their order."""
 
+    steps, ways = STEPS, WAYS
+
     def __init__(self, seed, tally):
         self.seed, self.tally = seed, tally
         self.ward = Ward(BEFORE_THE_ACT if seed % 2 else UNDER_THE_ACT)
@@ -115,7 +117,7 @@ class Walk:
         ward = self.ward
         with self.from_the_start(self.seed):
             # Each walk has its own liking, so that rare steps also meet each other.
-            theme, kinds = ward.one_of(*THEMES), [STEPS[name] for name in KINDS_OF_STEP]
+            theme, kinds = ward.one_of(*THEMES), [self.steps[name] for name in sorted(self.steps)]
             likings = [1 if one.weight >= 4 else ward.one_of(0.3, 1, 1, 3) for one in kinds]
             weights = [one.weight * it * (3 if one.table in theme else 1) for one, it in zip(kinds, likings)]
             left = iter(goals)
@@ -135,8 +137,8 @@ class Walk:
 
     def aim(self, goal, *, newest, above=()):
         """Take its step; if that fails, the steps that prepare it, and its step again. `newest` keeps to one case."""
-        ward, way = self.ward, WAYS[goal]
-        step, wishes = STEPS[way.step], ward.wishes
+        ward, way = self.ward, self.ways[goal]
+        step, wishes = self.steps[way.step], ward.wishes
 
         def attempt():
             chosen = self.choose(step, way.when, newest=newest)
@@ -189,7 +191,7 @@ class Walk:
         refusal, result, written = self.call(step.call(self.ward, row), actor)
         if refusal:
             self.tally.refused[step.name] += 1
-            self.resting[step.name, in_words(row)] = len(self.log) + REST * is_allowed
+            self.rest(step, row, REST * is_allowed)
             return False
         assert is_allowed, "the permission table does not allow it"
         self.tally.taken[step.name] += bool(written)
@@ -198,6 +200,9 @@ class Walk:
         if listed is not None and lists.lines(self.ward.rows) != listed and (reverse := step.undo(row, result)):
             self.the_reverse_leads_back(reverse, listed, told)
         return bool(written)
+
+    def rest(self, step, row, steps=REST):
+        self.resting[step.name, in_words(row)] = len(self.log) + steps
 
     def call(self, call, actor, *, note=""):
         """(refusal, result, writes), as in a request. Only a refusal for people may stop it, and writes nothing."""

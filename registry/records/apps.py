@@ -22,7 +22,7 @@ class RecordsConfig(AppConfig):
         from registry.records.contracts.services.supervision_files import SUPERVISION_FILES
         from registry.records.filings.change_choices import record_choices
         from registry.records.importing.registration import register_resources
-        from registry.records.linked_contracts.services import UPGRADE
+        from registry.records.linked_contracts.services import UPGRADE, unpair_sheets
         from registry.records.models.proposals import register_kind
         from registry.records.papers.attaching import ATTACHMENT_FILES
         from registry.records.papers.sheets import CHECKLIST_SHEET, PAPER_SHEET
@@ -32,6 +32,7 @@ class RecordsConfig(AppConfig):
         from registry.records.planning.services.activity_undos import register_effects
         from registry.records.planning.services.linking import link_registered, number_sheets
         from registry.records.proposals.services.notifications import notify_of_activity_name
+        from registry.records.proposals.undo_signals import acceptance_undone
         from registry.records.proposals.upgrading import STORE_APPROVAL_DAY
         from registry.records.register.impact import register_impact
         from registry.records.register.links import register_links
@@ -70,6 +71,7 @@ class RecordsConfig(AppConfig):
         actions.register(department_changes.ACTION, "移管・組織改正の反映")
         actions.register(UPGRADE, "外部委託と電算結合の対応付け")
         actions.register(STORE_APPROVAL_DAY, "紙の決裁日の記録")
+        acceptance_undone.connect(unpair_sheets)
         work_moved.connect(department_changes.follow_move)
         cancellation_shown.connect(department_changes.cancellation_note)
         post_migrate.connect(after_migrate, sender=self)

@@ -10,7 +10,7 @@ from nerima_core.history.write_context import Actor
 from registry.records.linked_contracts.sheets import are_of_one_service
 from registry.records.models import Linkage, LinkageVersion, OutsourcingVersion, Proposal, RecordVersion
 from registry.records.sheets.kinds import LINKAGE
-from registry.records.states import SETTLED, WAITING
+from registry.records.states import SETTLED, WAITING, Status
 
 UPGRADE = "pair_records"
 _ACCEPTED = (*WAITING, *SETTLED)
@@ -47,6 +47,21 @@ def pair(contract: OutsourcingVersion, linkage: LinkageVersion, *, actor: Actor,
             return
         former.store_as(actor, action=action, contract_id=None)
     identity.store_as(actor, action=action, contract_id=contract.outsourcing_id)
+
+
+def unpair_sheets(proposal: Proposal, actor: Actor, action: str, reason: str, **kwargs: object) -> None:
+    """Undo the pairing that the proposal's acceptance made. Receives the `acceptance_undone` signal."""
+    submitted = proposal.history.filter(status=Status.SUBMITTED).exclude(action=action).order_by("-history_id").first()
+    paired = Linkage.objects.filter(versions__proposal=proposal, contract__versions__proposal=proposal).distinct()
+    for identity in paired if submitted else ():
+        contract = identity.contract_id
+        writes = Linkage.history.filter(action="accept_proposal", history_date__gte=submitted.history_date)
+        if writes.filter(id=identity.pk, contract=contract).exists():
+            identity.store_as(actor, action=action, reason=reason, contract_id=None)
+            had_it = Linkage.history.filter(contract=contract).values("id")
+            former = writes.filter(id__in=had_it, contract=None).values("id")
+            if replaced := Linkage.objects.filter(pk__in=former, contract=None).first():
+                replaced.store_as(actor, action=action, reason=reason, contract_id=contract)
 
 
 @transaction.atomic

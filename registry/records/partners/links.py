@@ -1,8 +1,11 @@
 """Links accepted records to their entries in the partner register."""
 
+from collections.abc import Iterable
 from typing import cast
 from uuid import uuid4
 
+from nerima_core.history.bulk import delete_all_as
+from nerima_core.history.related_objects import dependants
 from nerima_core.history.write_context import WriteContext
 from registry.records.models import Partner, RecordVersion
 from registry.records.models.parts import WithPartner
@@ -56,6 +59,18 @@ def link_partner(sheet: Sheet, partner: Partner | None, write: WriteContext) -> 
         # Another record or transaction may just have registered this name.
         partner = partner_named(partner.name) or partner.store_as(write.actor, action=write.action, reason=write.reason)
     sheet.partner = partner
+
+
+def drop_unused_partners(partners: Iterable[int], write: WriteContext) -> None:
+    """Delete those `partners` that an acceptance added to the register and that nothing names after its undo.
+
+    A partner that was edited since stays.
+    """
+    lock_partner_names()
+    for partner in Partner.objects.select_for_update().filter(pk__in=partners):
+        actions = list(partner.history.values_list("action", flat=True))
+        if actions == ["accept_proposal"] and not dependants({Partner: {partner.pk}}):
+            delete_all_as([partner], write.actor, action=write.action, reason=write.reason)
 
 
 def relink_corrected_partner(record: RecordVersion, before: RecordVersion, answer: str, write: WriteContext) -> None:

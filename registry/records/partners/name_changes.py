@@ -8,11 +8,14 @@ from typing import NamedTuple, cast
 
 from django.urls import reverse
 
+from nerima_core.common.municipality import localize
 from nerima_core.common.text import name_key
 from nerima_core.common.wareki import format_date
 from nerima_core.history.write_context import SYSTEM, WriteContext
+from registry.filing.procedure.undo_effects import UndoBlocked
 from registry.records.models import Partner, RecordVersion
 from registry.records.models.parts import WithPartner
+from registry.records.partners.change_reversals import entry_updates_of, remove_filed_change
 from registry.records.partners.locks import lock_partner_names
 from registry.records.partners.names import is_same_name, partner_named
 from registry.records.partners.periods import Sheet
@@ -24,8 +27,9 @@ from registry.records.sheets.kinds import kind_of
 def change_details(partner: Partner, *, name: str, address: str, old_address: str, on: date, sheet: str = "") -> None:
     """Give the partner a new name or address and log the change as of `on`. Does not save.
 
-    A mere respelling or a first address is not logged. The old name stays searchable. The partner's own address is
-    replaced only if it is blank or equals `old_address`, because a record may carry a branch's address.
+    A mere respelling is not logged. A first address is logged only if it comes from a record, whose undo needs it. The
+    old name stays searchable. The partner's own address is replaced only if it is blank or equals `old_address`,
+    because a record may carry a branch's address.
     """
     change = {"old_name": "", "new_name": "", "old_address": "", "new_address": ""}
     if name != partner.name:
@@ -34,7 +38,7 @@ def change_details(partner: Partner, *, name: str, address: str, old_address: st
         if not is_same_name(name, partner.name):
             change |= {"old_name": partner.name, "new_name": name}
         partner.name = name
-    if address and old_address and name_key(address) != name_key(old_address):
+    if address and (old_address or sheet) and name_key(address) != name_key(old_address):
         change |= {"old_address": old_address, "new_address": address}
     if not partner.address or name_key(partner.address) == name_key(old_address):
         partner.address = address
@@ -105,7 +109,8 @@ def record_partner_change(change: RecordVersion, write: WriteContext) -> None:
 def sync_partner_change(change: RecordVersion, write: WriteContext) -> None:
     """Move the logged change of a partner's name or address to the start date of `change`, which caused it.
 
-    `change` is a record's version. If it no longer has a start date, undo the name or address change.
+    `change` is a record's version. If it no longer has a start date, undo the name or address change. That raises
+    UndoBlocked while an entry update (一括反映) has carried it into other records.
     """
     if (partner := _changed_partner(change)) is None:
         return
@@ -117,18 +122,17 @@ def sync_partner_change(change: RecordVersion, write: WriteContext) -> None:
         event["since"] = day
         names = partner.former_names
         partner.former_names = [row | {"until": day} if row["name"] == event["old_name"] else row for row in names]
+    elif update := next((one for one in entry_updates_of(partner, event) if one.chosen), None):
+        raise UndoBlocked(
+            localize(
+                f"この変更をもとに、「{update}」（{len(update.chosen):,}件）が登録されています。"
+                "先に、情報公開課が「変更の一括反映」の一覧で、その取消しを行ってください。"
+                "取り消せない場合は、変更の案件で名称や住所を改めます。"
+            )
+        )
     else:
-        _undo_detail_change(partner, event)
+        remove_filed_change(partner, event)
     _store(partner, write)
-
-
-def _undo_detail_change(partner: Partner, event: dict[str, str]) -> None:
-    partner.detail_changes.remove(event)
-    if event["new_name"] == partner.name:
-        partner.name = event["old_name"]
-        partner.former_names = [row for row in partner.former_names if row["name"] != partner.name]
-    if event["new_address"] and event["new_address"] == partner.address:
-        partner.address = event["old_address"]
 
 
 def _changed_partner(change: RecordVersion) -> Partner | None:

@@ -290,19 +290,32 @@ class _Sources:
         merged = (pk for _, pk in linked if (heir := self._heir(pk, day, written)) and heir.id == named)
         if (partner := self._heir(next(merged, named), day, moment)) is None:
             return
-        # A name that the register never had is the record's own: a new name, or a spelling that the office linked.
+        before = self.sheets.at(_original(sheet), moment)
         name = name_on(partner.name, partner.former_names, day)
-        if text != partner_key(name) and (text in self.by_name or partner.id != named):
+        is_inherited = before is not None and partner_key(before.partner_name) == text
+        # Any other name is the record's own: a new name, even one whose acceptance was undone, or a linked spelling.
+        is_copied = text in self.by_name and (is_inherited or self._had_name(text, written, moment))
+        if text != partner_key(name) and (is_copied or partner.id != named):
             yield "partner_name", name
         if partner.id != named:
             typed = [row.partner_address for row, pk in linked if pk == partner.id]
             yield "partner_address", partner.address or ["", *typed][-1]
         elif partner.address:
             written = self._written(sheet.pk, "partner_address").history_date
-            # A blank is outdated only if there was no address to copy.
-            known = self.partners.until(named, written)[0 if texts["partner_address"] else -1 :]
-            if texts["partner_address"] in {row.address for row in known}:
+            address = texts["partner_address"]
+            # Only an inherited address can be one that the register had dropped by then. A blank is outdated only if
+            # there was no address to copy.
+            is_inherited = bool(address) and before is not None and before.partner_address == address
+            known = self.partners.until(named, written)[0 if is_inherited else -1 :]
+            moved_from = {change["old_address"] for row in known for change in row.detail_changes} - {""}
+            if address in moved_from | {row.address for row in known}:
                 yield "partner_address", address_on(partner.address, partner.detail_changes, day)
+
+    def _had_name(self, key: str, *moments: datetime) -> bool:
+        """Return whether the partner that once bore the name `key` had it, if only as a former one, at any moment."""
+        rows = filter(None, (self.partners.at(self.by_name[key], moment) for moment in moments))
+        names = (name for row in rows for name in (row.name, *(former["name"] for former in row.former_names)))
+        return key in map(partner_key, names)
 
     def _heir(self, pk: int | None, day: date, moment: datetime) -> Row | None:
         """Return the history row of the partner, or of its last successor as of `day`, or None if there is no such

@@ -30,6 +30,24 @@ def update_period_began(change: RecordVersion) -> None:
         change.period_began = _running_start(change, change.period_from or change.continues_from)
 
 
+def follow_corrected_day(change: RecordVersion, saved: RecordVersion) -> None:
+    """Bring a draft change's period in line after its day was edited. `saved` is the draft before the edit.
+
+    A day after the old period empties the last day, to ask for a new one. A day that is corrected back into that period
+    gets it again. A first day that was only a copy of the 適用日 moves with that. Does not save.
+    """
+    if not (isinstance(change, WithPeriod) and isinstance(saved, WithPeriod) and change.is_change):
+        return
+    applied_on, was_applied_on = (getattr(sheet, "applied_on", BLANK) for sheet in (change, saved))
+    for name in ("period_from", "continues_from"):
+        if applied_on and was_applied_on and getattr(change, name) == getattr(saved, name) == was_applied_on:
+            setattr(change, name, applied_on)
+    first, last = change.period_from, cast(WithPeriod, change.replaces).period_to
+    lacks_last_day = not (change.period_to or saved.period_to or change.continues_from)
+    if lacks_last_day and first and last and first != saved.period_from and first.start <= last.end:
+        change.period_to = last
+
+
 def carry_period(record: RecordVersion, write: WriteContext) -> None:
     """Copy a record version's first day to the later changes within the same period, and save them.
 

@@ -26,10 +26,6 @@ from tests.reverses.ward import DAY
 
 DECISION = {"council_date": DAY, "consultation_number": "5"}
 SECTIONS = {"PaperSection gained *": "the texts of the removed paper, which no page shows"}
-LINKED = dict.fromkeys(
-    ["LinkageVersion.partner_id: None -> *", "Partner gained *", "list partner_list gained *"],
-    "other sheets may point to the partner by now, and the next acceptance links the sheet anew",
-)
 RETURNED = returned(
     "Proposal.return_reason: '' -> *", "list proposal_list.状態: * -> '差戻し'", "task drafts of clerk.*差戻し*"
 )
@@ -243,7 +239,7 @@ PAIRS = [
         lambda w: steps.object_to_provision(w.record, reason=REASON, actor=w.other_clerk),
         undo_answer,
     ),
-    Pair("accept_proposal", submitted, lambda w: accept(w, Route.NOTIFICATION), undo_acceptance, stays=LINKED),
+    Pair("accept_proposal", submitted, lambda w: accept(w, Route.NOTIFICATION), undo_acceptance),
     Pair("withdraw_proposal", accepted, withdraw, undo_withdrawal),
     Pair(
         "reopen_proposal",

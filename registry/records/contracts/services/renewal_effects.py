@@ -2,13 +2,14 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Any
+from typing import cast
 from uuid import uuid4
 
 from django.utils import timezone
 
 from nerima_core.history.errors import DomainError
 from nerima_core.organization.models import Department, User
+from registry.filing.timeline import timeline_of
 from registry.records.contracts.services.renewal_drafts import discard_draft, draft_change, next_versions
 from registry.records.models import EndingAnswer, OutsourcingVersion, Proposal, RecordVersion, RenewalBatch, RenewalLine
 from registry.records.models.parts import ChangeKind
@@ -120,8 +121,7 @@ class RenewalEffects:
 def undo(lines: Sequence[RenewalLine], *, reason: str, actor: User) -> None:
     """Undo the approval of the renewal lines, so that the renewed versions were never in force.
 
-    A change that the office has not accepted becomes a draft again, and an unaccepted end is withdrawn.
-    Raises DomainError.
+    A change becomes a draft again, and an end is withdrawn. Raises DomainError, also if the office has accepted one.
     """
     drafts = set()
     for filed, choice in {line.proposal: line.choice for line in lines if line.proposal}.items():
@@ -129,7 +129,7 @@ def undo(lines: Sequence[RenewalLine], *, reason: str, actor: User) -> None:
         if choice == RenewalChoice.CHANGE and proposal.status in _NOT_ACCEPTED:
             drafts.add(move(proposal, Status.DRAFT, actor=actor, action=_UNDO, reason=reason))
         else:
-            _withdraw(proposal, choice == RenewalChoice.RENEW, reason, actor)
+            withdraw(proposal, reason, actor, is_renewal=choice == RenewalChoice.RENEW)
     for line in lines:
         if line.choice == RenewalChoice.END and not line.exclusion:
             for end in filter(None, map(answer_of, filter(None, (line.record, line.linkage)))):
@@ -139,31 +139,51 @@ def undo(lines: Sequence[RenewalLine], *, reason: str, actor: User) -> None:
         line.exclusion = ""
 
 
-def undo_line(line: Any, *, reason: str, actor: User) -> None:
+def undo_line(line: RenewalLine, *, reason: str, actor: User) -> None:
     """Undo one line's renewal, so that its new version was never in force. The other lines stay renewed.
 
     Raises DomainError.
     """
-    proposal = lock_proposal(line.proposal)
-    records: list[Any] = proposal.records()
+    proposal = lock_proposal(cast(Proposal, line.proposal))
     if proposal.status != Status.NOTIFIED:
         raise DomainError(f"案件「{proposal}」は、届出済ではありません。案件のページで操作してください。")
-    own = [record for record in records if record.replaces in (line.record, line.linkage)]
+    records = proposal.records()
+    own = renewed_by(line, records)
     if own == records:
-        _withdraw(proposal, True, reason, actor)
+        withdraw(proposal, reason, actor, is_renewal=True)
     else:
         for record in own:
-            record.status = Status.WITHDRAWN
-            end_force(record, actor, _UNDO, reason)
+            _take_back(record, reason, actor)
     line.proposal, line.exclusion = None, "承認の後に、この契約の更新を取り消しました。"
 
 
-def _withdraw(proposal: Proposal, is_renewal: bool, reason: str, actor: User) -> None:
+def renewed_by(line: RenewalLine, records: Sequence[RecordVersion]) -> list[RecordVersion]:
+    """Return those of a renewal's `records` that continue the line's contract or its linkage.
+
+    They need not replace the line's own versions, because a change within the old term may have come between.
+    """
+    keys = {timeline_of(sheet).key(sheet) for sheet in (line.record, line.linkage) if sheet}
+    return [record for record in records if timeline_of(record).key(record) in keys]
+
+
+def withdraw(proposal: Proposal, reason: str, actor: User, *, is_renewal: bool = False) -> None:
+    """Withdraw a proposal that an approved batch has filed. Raises DomainError if the office has accepted it since."""
     if proposal.status in _NOT_ACCEPTED or (is_renewal and proposal.status == Status.NOTIFIED):
         records = proposal.records()
         move(proposal, Status.WITHDRAWN, actor=actor, action=_UNDO, reason=reason, records=[])
         for record in records:
-            record.status = Status.WITHDRAWN
-            end_force(record, actor, _UNDO, reason)
-    elif is_renewal and proposal.status not in (Status.WITHDRAWN, Status.REJECTED):
-        raise DomainError(f"案件「{proposal}」は、改めて受理されています。先に、その結果や受理の取消しが必要です。")
+            _take_back(record, reason, actor)
+    elif proposal.status not in (Status.WITHDRAWN, Status.REJECTED):
+        raise DomainError(
+            f"案件「{proposal}」は、承認の後に受理されています。先に、その結果や受理の取消しが必要です。"
+            "「そのまま更新」の契約は、「この契約のみ取消し」で1件ずつ取り消せます。"
+        )
+
+
+def _take_back(record: RecordVersion, reason: str, actor: User) -> None:
+    """Withdraw a version together with the copies of it into which earlier changes were merged."""
+    for copy in record.replaced_by.filter(proposal=record.proposal_id).exclude(status=Status.WITHDRAWN):
+        _take_back(copy, reason, actor)
+        record.refresh_from_db()
+    record.status = Status.WITHDRAWN
+    end_force(record, actor, _UNDO, reason)

@@ -1,6 +1,6 @@
 """Services that record a partner's merger or succession, and that undo a succession or a renaming.
 
-No record is written: sheets keep their names, and `register.current_names` reads the current ones from the partner.
+A succession writes no record: sheets keep their names, and `register.current_names` reads the current ones.
 """
 
 from datetime import date
@@ -8,18 +8,25 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import Q
+from django.utils import timezone
 
 from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.locks import lock_and_authorize
+from registry.activities.entry_updates import services as entry_updates
+from registry.activities.models import EntryUpdate
+from registry.filing.procedure.undo_effects import UndoBlocked
 from registry.records.contracts.services.partners import require_new_name
 from registry.records.models import Partner
+from registry.records.partners.change_reversals import Event, entry_updates_of, restore_name
 from registry.records.partners.locks import lock_partner_names
 from registry.records.proposals.services.notifications import notify_of_partner
 from registry.records.register.current_names import (
     names_of,
     records_moved_to_successors,
+    records_with_current_name,
     succession_text,
     with_successors,
 )
@@ -65,6 +72,8 @@ def undo_partner_succession(partner: Partner, *, reason: str, actor: Actor) -> P
 def undo_partner_rename(partner: Partner, *, reason: str, lock: int, actor: Actor) -> Partner:
     """Restore the partner's previous name (名称の変更の取消し). The undone name is not kept as a former name.
 
+    An entry update (一括反映) that carried only this name is undone too. Records that still print the name are offered
+    for an entry update back to the previous one. A change of address stays, even if it was saved with the name.
     Raises StaleEdit, DomainError, and ValidationError if another partner has taken the name since.
     """
     lock_partner_names()
@@ -73,13 +82,51 @@ def undo_partner_rename(partner: Partner, *, reason: str, lock: int, actor: Acto
     wrong, before = partner.name, previous_name(partner)
     if not before:
         raise DomainError(NOT_RENAMED)
-    partner.name = before
-    partner.former_names = [row for row in partner.former_names if row["name"] != before]
-    partner.detail_changes = [row for row in partner.detail_changes if row["new_name"] != wrong]
+    for update in updates_undone_with_rename(partner):
+        entry_updates.undo_entry_update(update, reason=reason, actor=actor)
+    if event := _renaming(partner):
+        _unlog_renaming(partner, event)
+    restore_name(partner, partner.history.filter(name=before).latest("history_id"))
     require_new_name(partner)
     partner.store_as(actor, action="undo_partner_rename", reason=reason)
     notify_of_partner(partner, f"相手方「{before}」の「{wrong}」への名称の変更が取り消されました。", actor=actor)
     return partner
+
+
+def updates_undone_with_rename(partner: Partner) -> list[EntryUpdate]:
+    """Return the entry updates (一括反映) that carried nothing but the partner's present name, and can be undone."""
+    event = _renaming(partner)
+    if event is None or event["new_address"]:
+        return []
+    if sum(other["since"] == event["since"] for other in partner.detail_changes) > 1:
+        return []  # one update covers all changes of a day
+    return [update for update in entry_updates_of(partner, event) if _is_wholly_undoable(update)]
+
+
+def _is_wholly_undoable(update: EntryUpdate) -> bool:
+    try:
+        _, changed_since = entry_updates.partition_for_undo(update)
+    except UndoBlocked:
+        return False
+    return not changed_since
+
+
+def _renaming(partner: Partner) -> Event | None:
+    """Return the logged change that gave the partner its present name. A mere respelling has none."""
+    renamings = [event for event in partner.detail_changes if event["new_name"]]
+    return renamings[-1] if renamings and renamings[-1]["new_name"] == partner.name else None
+
+
+def _unlog_renaming(partner: Partner, event: Event) -> None:
+    """Take the name out of `event`, and log the way back if an accepted record still prints it."""
+    way_back = dict.fromkeys(event, "") | {"since": event["since"]}
+    way_back |= {"old_name": event["new_name"], "new_name": event["old_name"]}
+    event.update(old_name="", new_name="")
+    if not event["new_address"]:
+        partner.detail_changes.remove(event)
+    lasting = Q(~Q(valid_to__lte=timezone.localdate()), valid_from__isnull=False, is_superseded=False)
+    if any(rows.filter(lasting).exists() for rows in records_with_current_name(partner)):
+        partner.detail_changes.append(way_back)
 
 
 def previous_name(partner: Any) -> str:

@@ -24,11 +24,11 @@ from registry.filing.procedure.views import RemaindersMixin
 from registry.records.contracts import yearly_contracts
 from registry.records.contracts.forms.renewals import RenewalForm
 from registry.records.contracts.services import renewals
+from registry.records.contracts.services.renewal_effects import renewed_by
 from registry.records.contracts.yearly_contracts import Contract
 from registry.records.filings.views.base import filing_url
-from registry.records.models import LinkageVersion, OutsourcingVersion, RenewalBatch, RenewalLine
+from registry.records.models import OutsourcingVersion, RenewalBatch, RenewalLine
 from registry.records.models.renewals import OPEN, BatchStatus, RenewalChoice, table_url
-from registry.records.states import SETTLED, WAITING
 
 BATCHES = RenewalBatch.objects.select_related("department__parent", "written_by", "approved_by")
 MAX_ROWS = 900  # rows of five fields each, within DATA_UPLOAD_MAX_NUMBER_FIELDS
@@ -225,7 +225,7 @@ class UndoRenewalView(RemaindersMixin, RenewalStepView):
     submit_label = "承認の取消し"
     explanation = (
         "更新した記録票の効力は当初からなかったものとなり、年度更新は下書きに戻ります。"
-        "受理前の変更の案件は下書きに戻り、終了の案件は取り下げます。受理済みのものは残ります。"
+        "受理前の変更の案件は下書きに戻り、終了の案件は取り下げます。受理済みの案件がある場合は、取り消せません。"
     )
     success_message = "承認を取り消しました。"
 
@@ -243,23 +243,12 @@ class UndoRenewalView(RemaindersMixin, RenewalStepView):
         )
 
     def get_scope(self) -> Scope:
-        """Return the rows that undoing a yearly renewal affects: the batch and the record versions that it renewed.
-
-        Proposals in the batch that change or end a contract are not undone once accepted, and those are passed as
-        `near`.
-        """
-        lines = [self.line] if self.line else self.object.lines.select_related("proposal", "record")
-        renewed = [line for line in lines if line.choice == RenewalChoice.RENEW]
-        sheets = OutsourcingVersion.objects.filter(
-            proposal__in=[line.proposal_id for line in renewed], replaces__in=[line.record_id for line in renewed]
-        )
-        linkages = LinkageVersion.objects.filter(
-            proposal__in=[line.proposal_id for line in renewed], replaces__in=[line.linkage_id for line in renewed]
-        )
-        filed = (line.proposal for line in lines if line.proposal and line not in renewed)
-        return Scope(
-            [self.object, *sheets, *linkages], near=[one for one in filed if one.status in (*WAITING, *SETTLED)]
-        )
+        """Return the rows that undoing a yearly renewal affects: the batch and the record versions that it renewed."""
+        rows = self.object.lines.select_related("proposal", "record", "linkage")
+        lines = [self.line] if self.line else rows
+        renewed = [line for line in lines if line.choice == RenewalChoice.RENEW and line.proposal]
+        records = renewed[0].proposal.records() if renewed else []
+        return Scope([self.object, *(sheet for line in renewed for sheet in renewed_by(line, records))])
 
     def perform(self, form: Any) -> Any:
         if self.line is None:

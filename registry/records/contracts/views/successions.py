@@ -17,12 +17,12 @@ class PartnerStepView(ServiceFormView):
     queryset = Partner.objects.all()
     list_page = ("相手方の台帳", "partner_list")
 
-    def remaining(self, sheets: list[QuerySet], name: str) -> dict[str, object]:
+    def remaining(self, sheets: list[QuerySet], name: str, way_on: str) -> dict[str, object]:
         """Return template context that lists the records in `sheets` that will still show `name` after the undo.
 
         Only those that the user may view are listed.
         """
-        stays = f"{name}が記載されたままになります。記録票のページで修正してください。"
+        stays = f"{name}が記載されたままになります。{way_on}"
         found = [
             Remainder(f"{row._meta.verbose_name}：{row.shown_title}", row.get_absolute_url(), outcome=stays)
             for rows in sheets
@@ -57,7 +57,9 @@ class UndoPartnerSuccessionView(PartnerStepView):
     is_destructive = True
 
     def page_context(self, form: UndoForm) -> dict[str, object]:
-        return self.remaining(records_moved_to_successors(self.object), "承継先の名称")
+        return self.remaining(
+            records_moved_to_successors(self.object), "承継先の名称", "記録票のページで修正してください。"
+        )
 
 
 class UndoPartnerRenameView(PartnerStepView):
@@ -69,10 +71,19 @@ class UndoPartnerRenameView(PartnerStepView):
 
     def page_context(self, form: UndoRenameForm) -> dict[str, object]:
         sheets = records_with_current_name(self.object) if successions.previous_name(self.object) else []
-        return self.remaining(sheets, f"名称「{self.object}」")
+        for update in successions.updates_undone_with_rename(self.object):
+            writes = [write for entry in update.entries for write in entry["writes"]]
+            sheets = [
+                rows.exclude(pk__in=[write["pk"] for write in writes if write["model"] == rows.model._meta.label])
+                for rows in sheets
+            ]
+        return self.remaining(
+            sheets, f"名称「{self.object}」", "受理済みの記録票は、続けて一括反映で元の名称に戻せます。"
+        )
 
     def get_explanation(self) -> str:
         before = successions.previous_name(self.object)
         if not before:
             return successions.NOT_RENAMED
-        return f"名称を「{before}」に戻します。現在の名称は、旧名称に残りません。記録票のある課に通知します。"
+        with_it = "この名称の一括反映も取り消します。" if successions.updates_undone_with_rename(self.object) else ""
+        return f"名称を「{before}」に戻します。{with_it}現在の名称は、旧名称に残りません。記録票のある課に通知します。"

@@ -27,7 +27,7 @@ from registry.records.proposals.services.titles import (
     title_of_contract,
     update_suggested_title,
 )
-from registry.records.register.running_periods import update_period_began
+from registry.records.register.running_periods import follow_corrected_day, update_period_began
 from registry.records.sheets.contract_titles import contract_title
 from registry.records.sheets.kinds import RecordKind, kind_of
 from registry.records.states import Status
@@ -165,6 +165,7 @@ def _write(record: RecordVersion, values: dict[str, Any], actor: Actor, partner_
     for name, value in values.items():
         setattr(record, name, value)
     _follow_day(record)
+    follow_corrected_day(record, saved)
     drop_unticked(record, saved, kind_of(record).explanations)
     apply_partner_change(record, saved, partner_change)
     kind_of(record).derive(record)

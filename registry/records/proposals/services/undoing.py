@@ -15,7 +15,8 @@ from nerima_core.organization import rules
 from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.models import User
 from registry.filing.sheets.comment_base import CommentState
-from registry.records.models import Precedent, Proposal, RecordVersion
+from registry.records.models import Partner, Precedent, Proposal, RecordVersion
+from registry.records.partners.links import drop_unused_partners, with_partners
 from registry.records.proposals import undo_signals
 from registry.records.proposals.services.conditions import restore_fulfilment, set_conditions
 from registry.records.proposals.services.errors import SamePairInForce
@@ -27,6 +28,8 @@ from registry.records.register.services.amending import require_latest
 from registry.records.register.services.validity import leave_line, put_into_force, take_back_force
 from registry.records.sheets.kinds import kind_of
 from registry.records.states import RESULTS, UNDECIDED, WAITING, Route, Status
+
+_CHOSEN_AT_ACCEPTANCE = ("partner_id", "may_name_partner", "updates_partner")
 
 
 @transaction.atomic
@@ -114,14 +117,30 @@ def _undo_acceptance(proposal: Proposal, reason: str, actor: Actor, action: str)
         raise DomainError("審議会の結果が登録された記録票があります。先に「結果の取消し」を行ってください。")
     if is_finally_called_off(records):
         raise DomainError("取りやめた案件の受理は、取り消せません。再び行う場合は、改めて起案してください。")
+    linked = [sheet.partner_id for sheet in with_partners(records) if sheet.partner_id]
     for record in records:
         record.status, record.route = Status.SUBMITTED, suggested_route(record, proposal.form_date)
         end_force(record, actor, action, reason)
+        _restore_as_submitted(record, WriteContext(actor, action, reason))
+    drop_unused_partners(linked, WriteContext(actor, action, reason))
     proposal.store_as(actor, action=action, reason=reason, status=Status.SUBMITTED, paper_due_on=None, paper_request="")
     _resume_review(proposal, "accept_proposal", actor, action, reason)
     tell_department(proposal, f"の受理が取り消されました。記録票に効力はありません。理由：{reason}", actor=actor)
     undo_signals.acceptance_undone.send(Proposal, proposal=proposal, actor=actor, action=action, reason=reason)
     return proposal
+
+
+def _restore_as_submitted(record: RecordVersion, write: WriteContext) -> None:
+    """Reset what the office chose for the record when it accepted it."""
+    submitted = record.history.filter(status=Status.SUBMITTED).exclude(action=write.action).order_by("-history_id")
+    if (before := submitted.first()) is None:  # it came from paper, or with an abolition
+        return
+    names = (name for name in _CHOSEN_AT_ACCEPTANCE if hasattr(record, name))
+    values = {name: getattr(before, name) for name in names if getattr(before, name) != getattr(record, name)}
+    if "partner_id" in values and not Partner.objects.filter(pk=values["partner_id"]).exists():
+        values["partner_id"] = None
+    if values:
+        record.store_as(write.actor, action=write.action, reason=write.reason, **values)
 
 
 def _take_back(record: RecordVersion, status: str, reason: str, actor: Actor) -> None:

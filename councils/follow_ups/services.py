@@ -1,6 +1,6 @@
 """要対応事項: noted from what was said, answered by the department, told to the council."""
 
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
 from uuid import uuid4
 
@@ -10,7 +10,7 @@ from django.utils.text import Truncator
 
 from councils.letters.letter_texts import departments_of, with_plain_breaks
 from councils.meetings import notifications
-from councils.models import CouncilLetter, FollowUp, FollowUpKind, FollowUpStatus, Meeting, Utterance
+from councils.models import AgendaItem, CouncilLetter, FollowUp, FollowUpKind, FollowUpStatus, Meeting, Utterance
 from nerima_core.common.validators import MAX_REASON
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
@@ -37,7 +37,15 @@ def values_from(opinion: CouncilLetter) -> dict[str, Any]:
         "kind": FollowUpKind.CONDITION,
         "task": Truncator(task).chars(MAX_REASON),
         "department": departments[0] if len(departments) == 1 else None,
+        "due_on": _eve_of_first_day(opinion.item),
     }
+
+
+def _eve_of_first_day(item: AgendaItem) -> date | None:
+    """Return the day by which a condition is due: that before the item's records begin, if it follows the meeting."""
+    records = item.proposal.records() if item.proposal else []
+    eves = (record.valid_from - timedelta(days=1) for record in records if record.valid_from)
+    return min((eve for eve in eves if eve > item.meeting.held_on), default=None)
 
 
 @transaction.atomic

@@ -489,13 +489,21 @@ class UnmetConditions(Rule):
     def read(self, rows: Any) -> QuerySet:
         had_some = Proposal.history.filter(id=OuterRef("pk")).exclude(conditions="", report_conditions="")
         attached_at = Subquery(had_some.order_by("history_id").values("history_date")[:1])
-        return super().read(rows.with_kinds().annotate(attached_at=attached_at))
+        starts = {}
+        for kind in KINDS.values():
+            sheets = kind.model.objects.filter(proposal=OuterRef("pk"), valid_from__isnull=False).order_by("valid_from")
+            starts[f"{kind.identity}_begins"] = Subquery(sheets.values("valid_from")[:1])
+        return super().read(rows.with_kinds().annotate(attached_at=attached_at, **starts))
 
     def misfits(self, rows: Sequence[Any], day: date) -> Iterator[Inconsistency]:
         for row in rows:
             report = remedy("条件への対応を報告", "fulfil_conditions", row)
             words = "審議会が付した条件への対応が、報告されていません。"
-            yield Inconsistency(self, row, words, [row.all_conditions], timezone.localdate(row.attached_at), [report])
+            since = timezone.localdate(row.attached_at)
+            starts = (getattr(row, f"{kind.identity}_begins") for kind in KINDS.values())
+            # A condition is to be met before the data goes out.
+            eve = min((start - timedelta(days=1) for start in starts if start and start > since), default=None)
+            yield Inconsistency(self, row, words, [row.all_conditions], since, [report], needed_by=eve)
 
     def audit_registers(self, row: Any) -> Iterator[str]:
         return (AUDITED_IN[code] for code, is_there in row.kinds.items() if is_there)

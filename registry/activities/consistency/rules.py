@@ -59,6 +59,7 @@ class Inconsistency:
     is_blocking   whether it blocks a step of its case, which a dismissal would not unblock
     is_submitted  the filing that resolves it is with the office, which therefore has nobody to remind
     cause         inconsistencies with the same cause share one row on the home page
+    needed_by     the last day for resolving it, if the usual time for that may be too long
     """
 
     rule: Rule
@@ -74,6 +75,7 @@ class Inconsistency:
     dismissal: Dismissal | None = None
     cause: Cause | None = None
     is_submitted: bool = False
+    needed_by: date | None = None
 
     @property
     def title(self) -> str:

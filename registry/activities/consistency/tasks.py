@@ -143,7 +143,7 @@ def _due(misfit: Inconsistency) -> date:
     since = cast(date, misfit.since)  # only a mere warning has none, and that is not a task
     if misfit.rule.is_deadline or misfit.rule.is_foreseen:
         return since - timedelta(days=1)
-    return since + timedelta(days=InconsistencyTasks.assumed_days)
+    return min(since + timedelta(days=InconsistencyTasks.assumed_days), misfit.needed_by or date.max)
 
 
 def _summary(misfits: Sequence[Inconsistency], is_own: bool) -> Task:

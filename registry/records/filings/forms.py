@@ -15,6 +15,7 @@ from nerima_core.web.forms import date_field, textarea_field
 from nerima_core.web.sheet_cells import read_sheet
 from registry.filing.plan_changes.change_menu import plan_url
 from registry.filing.timeline import Plan
+from registry.records.filings.lapse_question import LapseQuestion
 from registry.records.filings.question_groups import ITEM_FIELDS, Topic, day_field
 from registry.records.interview.cells import question_of
 from registry.records.interview.forms import PROVIDER, PageArguments, PageForm
@@ -164,6 +165,7 @@ class ChangeForm(CellForm):
             for name in fields.keys() & _STARTS:
                 self.form[name].help_text = link
         fields["reason"] = textarea_field("変更の理由", rows=2)
+        self.lapse = LapseQuestion(self.form, record)
 
     def _ask_day_in_period(self, day: date | None) -> None:
         """Relabel the start fields of a record's period so that they ask when the change takes effect, by default
@@ -224,4 +226,6 @@ class ChangeForm(CellForm):
             self.form.add_error(None, UNTOUCHED)
         elif self.form.is_valid() and self.starts_on is None:
             self.form.add_error("period_from", "変更後の内容になる日を入力してください。")
+        elif self.form.is_valid():
+            self.lapse.validate(self.changed_values, cast(date, self.starts_on))
         return self.form.is_bound and not self.form.errors

@@ -195,7 +195,7 @@ def _omission(omitted: Iterable[tuple[str, Attachment]]) -> _Own:
 
 def _baseline(record: RecordVersion) -> Mapping[str, Any] | None:
     """Where a change begins its own period, that first day is not itself something that was changed."""
-    before = baseline_of(filed_against(record))
+    before = baseline_of(filed_against(record), record)
     if before is None or getattr(record, "period_began", None):
         return before
     now = sheets.get(kind_of(record).sheet_code).values(record)

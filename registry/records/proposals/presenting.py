@@ -153,11 +153,16 @@ def _answerable(user: User, records: Iterable[RecordVersion]) -> set[int]:
     return set(rules.permitted(rows, user, "confirm_provision").values_list("pk", flat=True))
 
 
-def baseline_of(before: RecordVersion | None) -> Mapping[str, Any] | None:
-    """変更前: the values of the version that a sheet is compared with, and the line that names it."""
+def baseline_of(before: RecordVersion | None, change: RecordVersion) -> Mapping[str, Any] | None:
+    """Return the values of the version that `change` is compared with (変更前), and the line that names it.
+
+    A version that the change replaces from its first day is never in force, so the line calls it accepted.
+    """
     if before is None:
         return None
     since = f"{format_date(before.valid_from)}から効力のある" if before.valid_from else "変更前の"
+    if before.valid_from and before.valid_from == kind_of(change).period(change)[0]:
+        since = "受理済みの"
     note = f"※太ゴシック(下線)が、{since}記録票の内容からの変更箇所"
     return {**sheets.get(kind_of(before).sheet_code).values(before), "change_note": note}
 
@@ -167,7 +172,7 @@ def print_changes(record: RecordVersion, allow_missing: bool) -> bytes:
     sheet = sheets.get(kind_of(record).sheet_code)
     today = timezone.localdate()
     layout = sheets.layout_for(sheet, record, today=today)
-    baseline = baseline_of(version_before(record))
+    baseline = baseline_of(version_before(record), record)
     standing = sheet.standing(record, today)
     marked = sheets.render_fragment(sheet, sheet.values(record), layout, baseline, standing=standing)
     fragments = output.checked([marked], allow_missing=allow_missing)

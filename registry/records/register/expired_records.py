@@ -57,7 +57,7 @@ class LapsedRecords(RecordRule):
             )
             if misfit.remedies:  # no change is under way
                 misfit.words += "続いている場合は変更の案件を作成し、終わった場合は「対応不要とする」を押してください。"
-                misfit.remedies = [remedy("変更の案件を作成", "revise_record", row, self.kind)]
+                misfit.remedies = [remedy("変更の案件を作成", "revise_record", row, self.kind, query="?continuing=1")]
             yield misfit
 
     def audit_registers(self, row: RecordVersion) -> Iterator[str]:

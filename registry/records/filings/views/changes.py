@@ -24,6 +24,7 @@ from registry.records.models import Proposal, RecordVersion
 from registry.records.models.record_versions import under_way
 from registry.records.proposals.services.errors import ChangeTooEarly, ChangeTooLate
 from registry.records.proposals.views.base import RecordFormView
+from registry.records.register.extensions import extension_day
 from registry.records.register.services import amending
 from registry.records.sheets.kinds import kind_of
 
@@ -53,7 +54,7 @@ class ReviseRecordView(RecordFormView, RecordCellView, ChangeView[RecordVersion]
         """
         record = self.object
         if "continuing" in self.request.GET:
-            return record.valid_to
+            return extension_day(record)
         return record.valid_from if record.valid_from and record.valid_from > self.today else None
 
     @cached_property
@@ -83,7 +84,7 @@ class ReviseRecordView(RecordFormView, RecordCellView, ChangeView[RecordVersion]
         return self.call_service(
             page=question.arguments(),
             starts_on=question.starts_on,
-            reason=form.cleaned_data["reason"],
+            reason=question.lapse.added_to(form.cleaned_data["reason"]),
             with_pair=question.pair.is_wanted,
         )
 

@@ -10,7 +10,9 @@ from nerima_core.web.interview import CHIPS
 from registry.records.models import Proposal, RecordVersion
 from registry.records.partners.acceptance import PartnerChoices
 from registry.records.proposals.late_filings import LateFiling
+from registry.records.proposals.services.conditions import conditions_on
 from registry.records.proposals.services.routes import offered_routes
+from registry.records.proposals.services.settling import consultation_to_keep
 from registry.records.states import Route
 
 
@@ -76,6 +78,7 @@ class AcceptForm(StepForm):
         self.records, self.suggested = list(records), {}
         self.rows: list[RouteRow] = []
         self.way_to_consult = ""
+        self.keeping: dict[str, RecordVersion] = {}
         last_reason = ""
         for record, label in zip(self.records, labels, strict=True):
             offered = offered_routes(record, record.proposal.form_date)
@@ -93,14 +96,31 @@ class AcceptForm(StepForm):
             reason = "" if offered[route] == last_reason else offered[route]
             last_reason = offered[route]
             self.rows.append(RouteRow(label, reason, _ROUTES[route], field))
+            if offered.keys() - {Route.CONSULTATION} and (kept := consultation_to_keep(record)):
+                self._ask_about_condition(record, label, str([*kept.values()][-1]))
         self.partners = PartnerChoices(self, self.records)
+
+    def _ask_about_condition(self, change: RecordVersion, label: str, number: str) -> None:
+        name = f"keeps_consultation_{len(self.keeping) + 1}"
+        conditions = "".join(f"付された条件：{text}　" for _, text in conditions_on(change))
+        self.keeping[name] = change
+        self.fields[name] = forms.BooleanField(
+            label=f"{label}は、審議会の条件を満たすためだけの変更である",
+            required=False,
+            help_text=f"{conditions}チェックすると、変更後の記録票にも諮問第{number}号と審議会の日付を記載します。",
+        )
+
+    @property
+    def condition_fields(self) -> list[forms.BoundField]:
+        return [self[name] for name in self.keeping]
 
     def clean(self) -> None:
         super().clean()
         self.partners.validate()
 
     def arguments(self) -> dict[str, Any]:
-        return {"routes": self._routes(), **self.partners.arguments()}
+        confirmed = [change for name, change in self.keeping.items() if self.cleaned_data[name]]
+        return {"routes": self._routes(), "meeting_conditions": confirmed, **self.partners.arguments()}
 
     def _routes(self) -> dict[RecordVersion, Route]:
         asked = {record: self.cleaned_data.get(self._name(record), route) for record, route in self.suggested.items()}

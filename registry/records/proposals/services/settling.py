@@ -42,12 +42,14 @@ def accept_proposal(
     partners: Mapping[RecordVersion, Partner | None] | None = None,
     reserved: Collection[RecordVersion] = (),
     partner_updates: Mapping[RecordVersion, bool] | None = None,
+    meeting_conditions: Collection[RecordVersion] = (),
 ) -> Proposal:
     """受理: the office takes the file and settles the route of each record (`routes`; else as the rules suggest).
 
     A record of the route 報告 is in force from its 適用日; so is one of the route 届出, which is done with that.
     `partners`: the office's choice of a sheet's row in the register. `reserved`: whose 未定 partner it is to confirm.
     `partner_updates`: whether the register takes a sheet's new name or address. By default it does not.
+    `meeting_conditions`: the changes that only meet the council's condition, and so keep their sheet's 諮問.
     Raises DomainError, SamePairInForce.
     """
     proposal = lock_and_authorize(proposal, actor, "accept_proposal")
@@ -62,6 +64,8 @@ def accept_proposal(
         if route != record.route:
             record.route = route
             record.save_as(actor, action="accept_proposal")
+        if record in meeting_conditions:
+            _keep_consultation(record)
     for sheet in with_partners(records):
         partner = partners[sheet] if partners and sheet in partners else suggested_partner(sheet)
         link_partner(sheet, partner, WriteContext(actor, "accept_proposal", ""))
@@ -76,6 +80,31 @@ def accept_proposal(
             put_into_force(record, actor=actor, action="accept_proposal")
     pair_sheets(records, actor=actor, action="accept_proposal")
     return _settle(proposal, records, actor, "accept_proposal") if notified else proposal
+
+
+def consultation_to_keep(change: RecordVersion) -> dict[str, object]:
+    """Return, by field, the council's day and number that the office may let an undecided change keep.
+
+    That is possible only if the change replaces a decided sheet from its first day, and does not print them anyway.
+    """
+    decided = change.replaces
+    if decided is None or change.is_end or kind_of(change).period(change)[0] != decided.valid_from:
+        return {}
+    day, number = bracket_of(decided)
+    if getattr(decided, number) in ("", getattr(change, number)):
+        return {}
+    return {name: getattr(decided, name) for name in (day, number)}
+
+
+def _keep_consultation(change: RecordVersion) -> None:
+    if change.route == Route.CONSULTATION:
+        raise DomainError(
+            "改めて諮問する変更は、前の諮問を引き継げません。手続区分を改めるか、チェックを外してください。"
+        )
+    if not (values := consultation_to_keep(change)):
+        raise DomainError("諮問を引き継げるのは、審議会で決定した記録票を、その初日から改める変更に限られます。")
+    for name, value in values.items():
+        setattr(change, name, value)
 
 
 def _require_registered(records: list[RecordVersion]) -> None:

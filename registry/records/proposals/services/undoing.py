@@ -29,7 +29,15 @@ from registry.records.register.services.validity import leave_line, put_into_for
 from registry.records.sheets.kinds import kind_of
 from registry.records.states import RESULTS, UNDECIDED, WAITING, Route, Status
 
-_CHOSEN_AT_ACCEPTANCE = ("partner_id", "may_name_partner", "updates_partner")
+_CHOSEN_AT_ACCEPTANCE = (
+    "partner_id",
+    "may_name_partner",
+    "updates_partner",
+    "council_date",
+    "consultation_number",
+    "change_council_date",
+    "change_consultation_number",
+)
 
 
 @transaction.atomic

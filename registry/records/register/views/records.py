@@ -39,6 +39,7 @@ from registry.records.proposals.views.base import RecordFormView, records_of
 from registry.records.register.current_names import name_changes
 from registry.records.register.entry_sheet import entry_sheet
 from registry.records.register.errata import errata
+from registry.records.register.extensions import extensible_version
 from registry.records.register.impact import partner_slug
 from registry.records.register.record_history import visible_versions
 from registry.records.register.schedule import scheduled_for
@@ -157,6 +158,10 @@ def _menu(user: Any, record: RecordVersion, versions: Any, allowed: set[str], un
         found.options.append(
             MenuOption("終了せずに続ける", "「終了する」の回答の取消し", its.url(record, "undo_ending_answer"))
         )
+    elif its.revise in allowed and (extended := extensible_version(versions)):
+        has_run_out = (extended.valid_to or date.max) <= today
+        words = "期間の満了後も、途切れずに続いている" if has_run_out else "期間の末日より後も続ける"
+        found.options.append(MenuOption(words, "期間の延長", f"{its.url(extended, its.revise)}?continuing=1"))
     return found
 
 

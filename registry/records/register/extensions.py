@@ -1,0 +1,27 @@
+"""Decides whether a record can be extended, which is a change (変更) that moves its last day."""
+
+from collections.abc import Sequence
+from datetime import date, timedelta
+
+from registry.records.models import RecordVersion
+from registry.records.states import UNDECIDED
+
+
+def extension_day(record: RecordVersion) -> date | None:
+    """Return the day after the version's period, or else after its contract's term. None if it has neither."""
+    term = getattr(record, "contract_to", None)
+    return record.valid_to or (term.end + timedelta(days=1) if term and term.end else None)
+
+
+def extensible_version(versions: Sequence[RecordVersion]) -> RecordVersion | None:
+    """Return the last of a record's `versions` if an extension can start from it, even after it ran out.
+
+    None can after an end (終了) or a withdrawn consent, or while another version is being filed. Makes no query.
+    """
+    accepted = [one for one in versions if one.valid_from and not one.is_superseded]
+    last = max(accepted, key=lambda one: one.valid_from or date.min, default=None)
+    is_ended = any(one.is_end and one.has_effect and not one.is_called_off for one in versions)
+    is_busy = any(one.status in UNDECIDED and not one.has_effect for one in versions)
+    if last is None or is_ended or is_busy or last.consent_ends_on or extension_day(last) is None:
+        return None
+    return last

@@ -5,17 +5,19 @@
 fields (`offer_all_items`).
 """
 
-from collections.abc import Callable, Iterable, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import asdict, dataclass, field, replace
 from datetime import date
+from itertools import islice
 from typing import Any
 
 from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import render
 
-from nerima_core.common import column_selection
-from nerima_core.common.tables.datatypes import Replacement, TableError, Written
+from nerima_core.common import column_selection, progress
+from nerima_core.common.tables.datatypes import Replacement, Table, TableError, Written
+from nerima_core.common.tables.numeric_cells import FigureText
 from nerima_core.common.tables.writer import csv_bytes, xlsx_bytes
 from nerima_core.common.views import download, query_string_with, requested_date
 
@@ -25,6 +27,7 @@ FORMATS = {
     "csv-utf8": "CSV（UTF-8）",
     "xlsx": "Excel（.xlsx）",
 }
+PDF = "pdf"  # offered where a table has no printed form of its own
 # The two downloads on the page that warns of replaced characters: the file anyway, and the list of replacements.
 ALL_THE_SAME, REPORT = "csv-cp932-replaced", "csv-cp932-report"
 # `?items=all` exports every field of the register instead of the list's columns.
@@ -32,6 +35,9 @@ ALL_ITEMS = "all"
 _CSV = "text/csv; charset={}"
 _XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 _SHOWN = 200
+# The most that one PDF takes. Laying out more would need minutes and gigabytes.
+PDF_COLUMNS, PDF_CELLS, PDF_CHARACTERS = 24, 10_000, 200_000
+UNKNOWN_COUNT_LABEL = "ほかに未確認"
 
 
 @dataclass(frozen=True)
@@ -45,13 +51,26 @@ class Column:
     value: Callable[[Any], str]
     is_main: bool = False
     export_label: str = ""  # the heading in files, if the page's heading has changed since it was released
+    is_label_printed: bool = True  # False if the page's heading does not describe the exported values
+
+
+@dataclass(frozen=True)
+class ExportedTally:
+    """The counts of a list's rows, with the number of those rows and the sentences that explain the figures."""
+
+    table: Table
+    total: int
+    notes: Sequence[str] = ()
 
 
 @dataclass(frozen=True)
 class Export:
     """A table to export. `title`, `part` and `day` make up the file name.
 
-    `conditions` returns `(label, text)` for each filter that was applied.
+    conditions     returns `(label, text)` for each filter that was applied
+    unknown_count  returns the number of further rows that might meet the filters, or None if there can be none
+    tally          the counts that the page shows instead of the rows, if it does
+    printed_labels the page's headings, which a PDF has, by the headings in `columns`
     """
 
     title: str
@@ -61,12 +80,36 @@ class Export:
     part: str = ""
     main: int = 0
     conditions: Callable[[], Sequence[tuple[str, str]]] = tuple
+    unknown_count: Callable[[], int | None] = lambda: None
+    tally: ExportedTally | None = None
+    unit: str = "件"
+    printed_labels: Mapping[str, str] = field(default_factory=dict)
+
+    def describe(self, count: int) -> list[tuple[str, str]]:
+        """Return the lines that a file of `count` rows states about itself: its conditions and its counts."""
+        counts = {"件数": count, UNKNOWN_COUNT_LABEL: self.unknown_count()}
+        figures = [(label, FigureText(f"{one:,}{self.unit}")) for label, one in counts.items() if one is not None]
+        notes = [("注", note) for note in self.tally.notes] if self.tally else []
+        return [*self.conditions(), *figures, *notes]
 
     def file_name(self, suffix: str, note: str = "") -> str:
         """Return the download's file name, such as 業務登録_20220331.csv or 業務登録_すべての項目_20220331.csv."""
         return "_".join(filter(None, [self.title, self.part, note, f"{self.day:%Y%m%d}"])) + f".{suffix}"
 
 
+@dataclass(frozen=True)
+class Printout:
+    """A table to print under `title` and the `(label, text)` of `lines`. `name` is the file name without its suffix."""
+
+    title: str
+    lines: Sequence[tuple[str, str]]
+    table: Table
+    name: str
+    back_url: str
+
+
+Printer = Callable[[HttpRequest, Printout], HttpResponse]
+_PRINTERS: dict[str, Printer] = {}
 Whole = Callable[[QuerySet], tuple[list[str], Iterable[Sequence[str]]]]
 _WHOLE: dict[str, Whole] = {}
 
@@ -79,10 +122,17 @@ def offer_all_items(list_url: str, whole: Whole) -> None:
     _WHOLE[list_url] = whole
 
 
+def register_printer(printer: Printer) -> None:
+    """Register the function that answers `?export=pdf`. `exchange`, a layer above, calls this at start-up."""
+    _PRINTERS[PDF] = printer
+
+
 def of(title: str, columns: Sequence[Column], rows: Iterable[Any], day: date) -> Export:
     """Build the Export of a list from its columns and rows. The rows are read lazily."""
     texts = ([column.value(row) for column in columns] for row in rows)
-    return Export(title, [column.export_label or column.label for column in columns], texts, day, main=_main(columns))
+    names = [column.export_label or column.label for column in columns]
+    printed = {name: column.label for name, column in zip(names, columns, strict=True) if column.is_label_printed}
+    return Export(title, names, texts, day, main=_main(columns), printed_labels=printed)
 
 
 def _main(columns: Sequence[Column]) -> int:
@@ -96,12 +146,17 @@ def requested_format(request: HttpRequest) -> str:
     rows for those of another date.
     """
     wanted = request.GET.get("export", "")
-    return wanted if wanted in {*FORMATS, ALL_THE_SAME, REPORT} and not requested_date(request).error else ""
+    return wanted if wanted in {*FORMATS, PDF, ALL_THE_SAME, REPORT} and not requested_date(request).error else ""
 
 
 def wants_json(request: HttpRequest) -> bool:
     """Return whether the request asks for the rows as JSON (`?format=json`)."""
     return request.GET.get("format") == "json"
+
+
+def wants_pdf(request: HttpRequest) -> bool:
+    """Return whether the request asks for a PDF, which has only the columns that the page shows."""
+    return requested_format(request) == PDF
 
 
 def json_error_response(errors: Sequence[str]) -> HttpResponse:
@@ -118,20 +173,23 @@ def offer(request: HttpRequest, columns: Sequence[Column]) -> dict[str, Any]:
     """Return the template context for a list's column chooser and export menu."""
     titles = [column.label for column in columns]
     labels = [column.export_label or column.label for column in columns]
-    return {"columns": column_selection.choice(request, labels, _main(columns), titles), "exports": menu(request)}
+    choice = column_selection.choice(request, labels, _main(columns), titles)
+    return {"columns": choice, "exports": menu(request, has_pdf=True)}
 
 
-def menu(request: HttpRequest) -> list[dict[str, Any]]:
+def menu(request: HttpRequest, *, has_pdf: bool = False) -> list[dict[str, Any]]:
     """Return the groups of the export menu (書き出す), each as `{"label", "links"}`. The links keep all filters."""
-    groups: list[tuple[str, dict[str, str]]] = [("一覧の項目", {})]
+    groups = [("一覧の項目", FORMATS | ({PDF: "PDF"} if has_pdf else {}), "")]
     if _whole(request):
-        groups.append(("すべての項目（取込み用の形式）", {"items": ALL_ITEMS}))
+        groups.append(("すべての項目（取込み用の形式）", FORMATS, ALL_ITEMS))
     return [
         {
             "label": label,
-            "links": [(words, query_string_with(request.GET, export=code, **which)) for code, words in FORMATS.items()],
+            "links": [
+                (words, query_string_with(request.GET, export=code, items=items)) for code, words in kinds.items()
+            ],
         }
-        for label, which in groups
+        for label, kinds, items in groups
     ]
 
 
@@ -139,8 +197,8 @@ def export_response(request: HttpRequest, export: Export, rows: QuerySet) -> Htt
     """Return the export in the requested format: the columns shown, or all fields of `rows` for `?items=all`.
 
     `?items=all` works only for a list registered with `offer_all_items`. `?format=json` overrides the format. If CP932
-    would lose characters, return a warning page (200) first. If a text is too long for Excel, return an error page
-    (422).
+    would lose characters, return a warning page (200) first. If a text is too long for Excel, or the table too large
+    for a PDF, return an error page (422).
     """
     wanted, whole = requested_format(request), _whole(request)
     if whole is not None and request.GET.get("items") == ALL_ITEMS:
@@ -149,10 +207,9 @@ def export_response(request: HttpRequest, export: Export, rows: QuerySet) -> Htt
     else:
         export = _as_shown(request, export)
     if wants_json(request):
-        found = [dict(zip(export.columns, texts, strict=True)) for texts in export.rows]
-        conditions = [{"label": label, "text": text} for label, text in export.conditions()]
-        about = {"title": export.title, "as_of": export.day, "conditions": conditions, "count": len(found)}
-        return _json(about | {"columns": export.columns, "rows": found})
+        return _json(_as_json(export))
+    if wanted == PDF:
+        return _pdf(request, export)
     if wanted == "xlsx":
         return _excel(request, export)
     if wanted == "csv-utf8":
@@ -163,6 +220,17 @@ def export_response(request: HttpRequest, export: Export, rows: QuerySet) -> Htt
     if written.replaced and wanted != ALL_THE_SAME:
         return _replacement_warning_page(request, export, written)
     return _csv(written.content, export.file_name("csv"), "Windows-31J")
+
+
+def _as_json(export: Export) -> dict[str, Any]:
+    found = [dict(zip(export.columns, texts, strict=True)) for texts in export.rows]
+    conditions = [{"label": label, "text": text} for label, text in export.conditions()]
+    content = {"title": export.title, "as_of": export.day, "conditions": conditions, "count": len(found)}
+    if (unknown_count := export.unknown_count()) is not None:
+        content["unknown_count"] = unknown_count
+    if export.tally:
+        content["tally"] = asdict(export.tally.table)
+    return content | {"columns": export.columns, "rows": found}
 
 
 def _as_shown(request: HttpRequest, export: Export) -> Export:
@@ -177,11 +245,42 @@ def _whole(request: HttpRequest) -> Whole | None:
 
 
 def _excel(request: HttpRequest, export: Export) -> HttpResponse:
+    rows = list(progress.tracked(export.rows))
+    lines = export.describe(len(rows)) if export.conditions is not tuple else []
     try:
-        content = xlsx_bytes(export.columns, export.rows, export.title, export.conditions())
+        content = xlsx_bytes(
+            export.columns, rows, export.title, lines, tally=export.tally.table if export.tally else None
+        )
     except TableError as refusal:
         return _page(request, export, {"refusal": str(refusal)}, status=422)
     return download(content, export.file_name("xlsx"), _XLSX)
+
+
+def _pdf(request: HttpRequest, export: Export) -> HttpResponse:
+    if tally := export.tally:
+        title, count, table = f"{export.title}　{tally.table.title}", tally.total, tally.table
+    else:
+        rows = list(progress.tracked(islice(export.rows, PDF_CELLS // len(export.columns) + 1)))
+        headings = [export.printed_labels.get(name, name) for name in export.columns]
+        title, count, table = export.title, len(rows), Table(export.title, headings, rows)
+    if excess := _describe_excess(table):
+        refusal = f"{excess}条件で絞り込むか、表示する項目を減らしてください。Excelでは、すべてを出力できます。"
+        excel_url = query_string_with(request.GET, export="xlsx")
+        return _page(request, export, {"refusal": refusal, "excel_url": excel_url}, status=422)
+    name, back_url = export.file_name(PDF).removesuffix(f".{PDF}"), query_string_with(request.GET, export="", items="")
+    return _PRINTERS[PDF](request, Printout(title, export.describe(count), table, name, back_url))
+
+
+def _describe_excess(table: Table) -> str:
+    """Return a sentence that says why the table is too large for a PDF, or "" if it is not."""
+    width = len(table.columns)
+    if width > PDF_COLUMNS:
+        return f"PDFにできるのは、{PDF_COLUMNS}項目までです（現在{width}項目）。"
+    if width * len(table.rows) > PDF_CELLS:
+        return f"PDFにできるのは、{width}項目の表では{PDF_CELLS // width:,}行までです。"
+    if sum(len(text) for cells in table.rows for text in cells) > PDF_CHARACTERS:
+        return f"PDFにできるのは、{PDF_CHARACTERS:,}文字までです。"
+    return ""
 
 
 def _csv(content: bytes, name: str, charset: str) -> HttpResponse:

@@ -8,8 +8,9 @@ class ExchangeConfig(AppConfig):
     verbose_name = "取込みと出力"
 
     def ready(self) -> None:
+        from nerima_core.common import list_exports
         from nerima_core.common.tables.limits import MAX_BYTES
-        from nerima_core.exchange import applying, password_files, registers, services, slow_requests
+        from nerima_core.exchange import applying, password_files, registers, services, slow_requests, table_pdf
         from nerima_core.exchange.department_table import DepartmentResource
         from nerima_core.exchange.user_table import UserResource
         from nerima_core.files import purposes
@@ -25,6 +26,7 @@ class ExchangeConfig(AppConfig):
         jobs.register(services.CHECK, applying.work_check, name="取込みの確認", repeatable=True)
         jobs.register(services.APPLY, applying.work_apply, name="取込み")
         slow_requests.register_job()
+        list_exports.register_printer(table_pdf.respond_with_pdf)
         # Kept for good: the history of every row that came in names the file.
         purposes.register(
             purposes.Purpose(

@@ -9,6 +9,7 @@ from import_export.fields import Field
 
 from nerima_core.common.limits import MAX_TEXT
 from nerima_core.common.plausibility.kinds import ValueKind
+from nerima_core.common.tables.date_cells import DateText, read_moment
 from nerima_core.common.tables.numeric_cells import FigureText
 from nerima_core.common.text import control_character_error
 from nerima_core.exchange.cells import Answer, Choice, Day, PartialDay, Text, UnknownValueError, plain
@@ -69,7 +70,7 @@ class Column(Field):
         if fault := control_character_error(str(row[self.label] or "")):
             raise ValueError(fault)
         try:
-            instance.values[self.attribute] = self.widget.clean(row[self.label], row, draft=instance)
+            instance.values[self.attribute] = self.widget.clean(self._respell(instance, row), row, draft=instance)
         except UnknownValueError as error:
             unknown = Unknown(self.label, error.value or plain(row[self.label]), error.choices)
             instance.unknown = [*instance.unknown, unknown]
@@ -88,6 +89,12 @@ class Column(Field):
         except ValueError as error:
             raise ValidationError(str(error)) from error
 
+    def _respell(self, draft: Draft, row: Mapping[str, Any]) -> Any:
+        """Return the row's cell, or the stored spelling if the cell is a spreadsheet's date of the same day."""
+        stored = plain(draft.state.get(self.attribute)) if isinstance(self.widget, PartialDay) else ""
+        moment = read_moment(stored)
+        return stored if moment and moment.value.isoformat() == plain(row[self.label]) else row[self.label]
+
     def _keeps_standing(self, draft: Draft) -> bool:
         """Against a value given for all rows; and a stored 「同上」 or 「－」 that comes back is no change."""
         standing = draft.state.get(self.attribute)
@@ -103,7 +110,7 @@ class Column(Field):
         text = self.widget.render(instance.get(self.attribute))
         if self.kind is ValueKind.COUNT:
             return FigureText(text)
-        return text
+        return DateText(text) if isinstance(self.widget, Day | PartialDay) else text
 
     def show(self, value: Any) -> str:
         """The cell of a value."""

@@ -15,6 +15,7 @@ from django.utils.safestring import SafeString
 
 from nerima_core.common import list_exports
 from nerima_core.common.countdown import Countdown
+from nerima_core.common.tables.date_cells import DateText
 from nerima_core.common.tables.numeric_cells import FigureText
 from nerima_core.common.templatetags.ui import due, icon, moment_text, state_chip
 from nerima_core.common.templatetags.wording import grouped, wareki_dense
@@ -115,12 +116,14 @@ class Column:
 
     def for_export(self) -> list_exports.Column:
         """Return this column as a column of an exported file."""
-        return list_exports.Column(self.label, self._exported, self.is_main, self.export_label)
+        return list_exports.Column(self.label, self._exported, self.is_main, self.export_label, not self.export_value)
 
     def _exported(self, row: object) -> str:
         value = _read(self.export_value or self.value, row)
         if type(value) is int or self.kind is ColumnKind.NUMBER or self.css == NUMBER:
             return FigureText(_as_text(value))
+        if isinstance(value, date | PartialDate) or self.kind is ColumnKind.DATE or self.css == DATE:
+            return DateText(_as_text(value))
         return _as_text(value)
 
     def heading_cell(self, sort_url: str = "", direction: str | None = None) -> str:

@@ -22,10 +22,10 @@ from nerima_core.organization import rules
 from nerima_core.organization.department_names import division_of, organ_of
 from nerima_core.web.base import PageMixin
 from nerima_core.web.columns import Column, ColumnKind, extra_column
-from nerima_core.web.facets import panels
+from nerima_core.web.facets import panels, tallies, unknowns
 from nerima_core.web.facets.definitions import department_path_of
 from nerima_core.web.facets.former_names import with_current_column_names
-from nerima_core.web.facets.queries import ListQuery
+from nerima_core.web.facets.queries import ACROSS, TALLY, ListQuery
 from nerima_core.web.facets.union_queries import UnionQuery
 from nerima_core.web.filters import (
     ChipFilter,
@@ -90,7 +90,7 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         if self.exportable and list_exports.requested_format(request) and not errors:
             return self.export(rows)
         page = self.paginate(rows)
-        columns = self.query.with_cells(page.rows)
+        columns = self.query.shown if self.tally else self.query.with_cells(page.rows)
         context = {"list": self.get_frame(page), "rows": list(self.present(page.rows)), "columns": columns}
         context = self.get_context_data(**context | self.page_context(page))
         return render(request, self.template_name, context, status=self.get_status())
@@ -138,6 +138,23 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
     def listed(self) -> Any:
         """The filtered and sorted rows, before pagination."""
         return self.query.result()
+
+    @cached_property
+    def unknown_query(self) -> ListQuery | None:
+        """The query of the rows that might meet the conditions once they are answered (ほかに未確認), if any can."""
+        return unknowns.query_unknown_rows(self.query)
+
+    @cached_property
+    def tally(self) -> tallies.Tally | None:
+        """The counts that `?tally=` shows instead of the rows."""
+        name = self.query.params.get(TALLY, "")
+        return tallies.Tally(self.query, name, self.unknown_query) if name in self.query.offered else None
+
+    def count_unknown(self) -> int | None:
+        """Count the rows of `unknown_query`. Return None if no condition rests on an answer that can be unknown."""
+        if self.tally:
+            return self.tally.unknown_total
+        return self.unknown_query.count() if self.unknown_query else None
 
     def _department_columns(self, rows: Any, columns: Sequence[Column]) -> list[Column]:
         values = [one.value for one in columns if isinstance(one.value, str)] if isinstance(rows, QuerySet) else []
@@ -217,7 +234,11 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
             "title": self.title,
             "count": self.get_count(page),
             "whole": self._count_whole(),
+            "unknown": self.unknown_query
+            and {"count": self.count_unknown(), "url": panels.url(self.unknown_query, [TALLY, ACROSS])},
             "unit": self.unit,
+            "modes": self.get_modes() if page.rows or self.query.conditions or self.tally else [],
+            "tally": self.tally,
             "facets": panels.context_of(self.query),
             "caption": self._caption(),
             "search": search and {"name": "q", "label": search.label, "value": self.values.get("q", "")},
@@ -244,6 +265,17 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
             if names
         ]
         return frame | offer | {"columns": replace(offer["columns"], extra=more), "column_sets": sets}
+
+    def get_modes(self) -> list[dict[str, Any]]:
+        """Return the links of the switch 一覧｜集計, each as a dict with `label`, `url` and `is_current`."""
+        query = self.query
+        if not query.offered:
+            return []
+        counted = [] if self.tally else [(TALLY, tallies.choose_first_column(query))]
+        return [
+            {"label": "一覧", "url": panels.url(query, [TALLY, ACROSS]), "is_current": not self.tally},
+            {"label": "集計", "url": panels.url(query, dict(counted), counted), "is_current": bool(self.tally)},
+        ]
 
     def _count_whole(self) -> int | None:
         return self.query.count({}) if self.query.conditions else None
@@ -351,7 +383,17 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         each = rows.iterator(_EXPORT_CHUNK) if isinstance(rows, QuerySet) else rows
         columns = [column.for_export() for column in self.query.with_cells()]
         export = list_exports.of(self.get_export_title(), columns, self.present(each), self.day)
-        return list_exports.export_response(self.request, replace(export, conditions=self.get_conditions), rows)
+        return list_exports.export_response(self.request, self.describe_export(export), rows)
+
+    def describe_export(self, export: list_exports.Export) -> list_exports.Export:
+        """Return `export` with what its file states beside the rows: the conditions, the counts and the tally."""
+        return replace(
+            export,
+            conditions=self.get_conditions,
+            unknown_count=self.count_unknown,
+            tally=self.tally.for_export() if self.tally else None,
+            unit=self.unit,
+        )
 
     def get_conditions(self) -> list[tuple[str, str]]:
         """Return the (label, text) lines in which an export records the list's caption, date and active filters."""
@@ -360,6 +402,8 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
             *(chip["label"] for chip in self.get_chips() if chip["pressed"]),
             *(condition.describe(in_full=True) for condition in self.query.conditions.values()),
         ]
+        if self.query.any_unknown:
+            chosen.append(panels.describe_any_unknown(self.query))
         if "q" in self.values:
             chosen.insert(0, f"検索語：{self.values['q']}")
         day = ("基準日" if self.has_as_of else "出力日", format_date(self.day))

@@ -12,6 +12,7 @@ from nerima_privacy.bench import (
     growth,
     imports,
     incidents,
+    list_files,
     pages,
     prints,
     redaction,
@@ -53,6 +54,7 @@ def lines(row_count: int, most_rounds: int) -> Iterator[Line]:
         yield answers.answer_line(ward, HOST)
         yield from pages.list_lines(ward)
         yield from pages.filtered_lines(ward)
+        yield from list_files.measure_list_files(ward)
         yield from roles.role_lines(ward)
         yield from searches.search_lines(ward)
         yield from pages.paper_preview_lines(ward)

@@ -75,7 +75,7 @@ def test_the_columns_sort_filter_and_count_for_the_files(auditor):
         rename(DepartmentFactory(name=f"旧{name}"), name, reason="改称")
     asked = {"reason": "改称", "f.台帳": "organization", "sort": "-対象", "tally": "操作者"}
     page = auditor.get(LIST, asked)
-    assert (len(listed(page)), page.context["list"]["facets"]["tally"]["total"]) == (3, 3)
+    assert (len(listed(page)), page.context["list"]["tally"].total) == (3, 3)
     found = auditor.get(LIST, asked | {"format": "json"}).json()
     assert [row["対象"][-2:] for row in found["rows"]] == ["c課", "b課", "a課"]
     assert [one["text"] for one in found["conditions"][2:]] == ["改称", "台帳：組織・利用者"]

@@ -61,10 +61,11 @@ def test_the_four_questions(ward):
     records = OutsourcingVersion.objects.as_of(today)
     never = [one for one in next_inspections(records.filter(sensitive_data="yes"), today) if one.last_on is None]
     page = ask(ward, "外部委託", {"要配慮個人情報": "あり", "実地検査": "未実施"}, tally="部")
-    expect(page.locator(".tally footer")).to_contain_text(f"{len(never)}件")
+    expect(page.locator(".tally tr.is-total td").first).to_have_text(str(len(never)))
     page.locator(".cond a").first.click()
     expect(page.locator("#picker [open] summary")).to_be_focused()
     assert access.findings_of_a_new_state(page, with_tree=True) == []
+    follow(page.get_by_role("link", name="一覧", exact=True))
     page.get_by_text("条件・表示・出力").click()
     page.locator("summary", has_text="表示する項目").click()
     page.get_by_role("link", name="要配慮・実地検査等を表示").click()
@@ -73,7 +74,7 @@ def test_the_four_questions(ward):
 
     conditions = {"種別": "誤送付", "年度": fiscal_year.label(year)}
     page = ask(ward, "事故", conditions, tally="部", java_script_enabled=False)
-    expect(page.locator(".tally li")).to_have_text([f"{tax.parent.name}2件", f"{school.parent.name}1件"])
+    expect(page.locator(".tally tbody tr")).to_have_text([f"{tax.parent.name} 2", f"{school.parent.name} 1", "合計 3"])
 
     page = ask(
         ward, "個人情報ファイル", {"公表": "個人情報ファイル簿", "要配慮個人情報": "あり", "実施機関": "教育委員会"}

@@ -121,7 +121,13 @@ def test_departments_and_users_come_in_as_they_went_out(section):
 @pytest.mark.both_engines
 def test_the_engine_gives_odd_texts_lists_and_days_back_as_they_were(section):
     starts, odd = [date(1990, 1, 1), date(2020, 1, 1)], {"name": "髙﨑𠮷田", "purpose": _ODD, "has_sensitive": None}
-    business = life(odd | {"item_kinds": ItemKind.values}, starts, True, forms=(("帳票", _ODD, ""),), number="1309-14")
+    business = life(
+        odd | {"item_kinds": ItemKind.values, "started_on": "H12.4.1"},
+        starts,
+        True,
+        forms=(("帳票", _ODD, ""),),
+        number="1309-14",
+    )
     migrate_activities([business], actor=SYSTEM, reason="移行")
     file = life(odd | {"exclusions": list(EXCLUSIONS)}, starts, False, counts=(("2019-04-01", "約1,200人", _ODD),))
     migrate_files([file], actor=SYSTEM, reason="移行")

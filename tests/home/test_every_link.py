@@ -38,7 +38,7 @@ from tests.writes import rolled_back
 
 pytestmark = [pytest.mark.django_db, pytest.mark.sweep, pytest.mark.only_on("sqlite")]
 # What every list offers is tried on every list in tests/web.
-_OF_EVERY_LIST = re.compile(r"export|sort|page|tally|columns|pick|format|f\..*")
+_OF_EVERY_LIST = re.compile(r"export|sort|page|tally|across|unknown|columns|pick|format|f\..*")
 _FILE = re.compile(r"\.(pdf|docx|xlsx|csv|zip|png)$")
 _EVIDENCE = {"change_evidence", "record_evidence"}  # downloads that take half a minute; tests/audits has them
 _ANSWERS_TO_A_BUTTON = {200, 409, 422}

@@ -291,8 +291,8 @@ def named_on(ward, route, column, day, **query):
     url = reverse(route, query={"as_of": str(day), **query})
     lines = client.get(f"{url}&export=csv-utf8").content.decode("utf-8-sig").splitlines()
     names = [row[column].split()[-1] for row in csv.DictReader(lines)]
-    tally = html.fromstring(client.get(f"{url}&tally={column}").text).xpath("//*[@aria-labelledby='tally']//li/a")
-    assert {name.text.split()[-1]: int(count.text.rstrip("件")) for name, count, *_ in tally} == Counter(names)
+    tally = html.fromstring(client.get(f"{url}&tally={column}").text).xpath("//*[@aria-labelledby='tally']//tbody/tr")
+    assert {name.text.split()[-1]: int(count.text_content()) for name, count in tally[:-1]} == Counter(names)
     return names
 
 

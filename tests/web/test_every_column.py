@@ -11,8 +11,8 @@ from lxml import html
 from nerima_core.administration.master_data.registry import all_masters
 from nerima_core.organization import rules
 from nerima_core.organization.models import Role, User
-from nerima_core.web.facets import panels
 from nerima_core.web.facets.conditions import parameter_names_of
+from nerima_core.web.facets.tallies import Tally
 from nerima_core.web.lists import ListView
 from registry.records.sheets.kinds import OUTSOURCING
 from tests.client import Client
@@ -98,11 +98,12 @@ def walk(query, name):
         assert (len(found), found[: len(filled)]) == (total, filled)
         orders.append(filled)
     assert orders[0] == orders[1][::-1]
-    tally = panels._tally(query, name)
-    assert sum(group["count"] for group in [*tally["groups"], *filter(None, [tally["rest"]])]) == total
-    for group in tally["groups"][:1] + tally["groups"][1:][-1:]:
-        rows = asking(query, group["url"]).result()
-        assert (rows.count() if query._is_stored else len(rows)) == group["count"]
+    *groups, whole = [figure for _, (figure,) in Tally(query, name, None).rows]
+    assert whole.count == total
+    assert facet.column.is_multiple or sum(group.count for group in groups) == total
+    linked = [group for group in groups if group.url]
+    for group in linked[:1] + linked[1:][-1:]:
+        assert asking(query, group.url).count() == group.count
 
 
 def walk_all(*, with_empty):
@@ -136,7 +137,8 @@ def test_so_it_does_with_the_samples_and_no_query_breaks_a_page():
         view, client = view_at(url, user), Client()
         client.force_login(user)
         names = [column.name for column in view.query.columns] if view.get_columns() else []
-        page = html.fromstring(client.get(url, {"pick": "1", "columns": names, "tally": names[-1:]}).text)
+        page = html.fromstring(client.get(url, {"pick": "1", "columns": names}).text)
+        assert client.get(url, {"tally": names[-1:], "across": names[:1]}).status_code == 200, url
         asked = [name for name in names if (resolve(url).url_name, name) not in NOT_ASKED]
         assert len(page.xpath("//form[@id='picker']//legend")) >= len(asked) - 1, url
         if view.exportable:
@@ -147,6 +149,8 @@ def test_so_it_does_with_the_samples_and_no_query_breaks_a_page():
         for at, junk in enumerate(JUNK if names and view.url_name != "master_rows" else ()):
             keys = [parameter_names_of(name)[(at + place) % 5] for place, name in enumerate(names)]
             keys += [one.name for one in view.filters if one.name != "q"]
-            params = dict.fromkeys([*keys, "sort", "tally", "page", f"f.{junk}"], junk) | {"export": "xlsx"}
+            params = dict.fromkeys([*keys, "sort", "tally", "across", "unknown", "page", f"f.{junk}"], junk) | {
+                "export": "xlsx"
+            }
             query = urlencode(params if len(junk) < 100 else dict.fromkeys(keys[:2], junk))
             assert client.get(f"{url}?{query}").status_code in (200, 400), (url, junk)

@@ -15,7 +15,7 @@ from nerima_core.organization.models import Role
 from nerima_core.web.columns import Column
 from nerima_core.web.facets.queries import ListQuery
 from nerima_privacy.bench.pages import rows_a_page
-from tests.exported import read_table
+from tests.exported import days_as_listed, read_table
 from tests.incidents.factories import IncidentKindFactory, reported
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory
@@ -111,10 +111,10 @@ def test_what_is_not_understood_is_said_stays_typed_and_gives_no_file(office):
 
 def test_counts_and_choices_tell_nothing_of_rows_out_of_sight(clients):
     office, clerk = clients
-    groups = "//section[@aria-labelledby='tally']//li/a"
-    counted = [[(one[0].text, one[1].text) for one in page(client, "tally=部").xpath(groups)] for client in clients]
-    assert counted == [[("区民部", "2件"), ("教育部", "1件")], [("区民部", "2件")]]
-    assert titles(office, page(office, "tally=部").xpath(groups)[1].get("href")) == "丙"
+    groups = "//section[@aria-labelledby='tally']//tbody/tr"
+    counted = [[one.text_content().split() for one in page(client, "tally=部").xpath(groups)] for client in clients]
+    assert counted == [[["区民部", "2"], ["教育部", "1"], ["合計", "3"]], [["区民部", "2"], ["合計", "2"]]]
+    assert titles(office, page(office, "tally=部").xpath(f"{groups}//a/@href")[1]) == "丙"
     text = get(clerk, "pick=1&f.種別=誤送付").text
     assert ("2件中" in text, [word for word in ("教育", "学務", "紛失") if word in text]) == (True, [])
 
@@ -135,7 +135,7 @@ def test_files_and_json_have_the_same_rows_and_state_their_conditions(office):
     answer = get(office, f"{query}&format=json").json()
     shown = read_table("a.xlsx", content)
     assert answer["columns"] == list(rows[0])
-    assert [list(row.values()) for row in answer["rows"]] == [list(row.cells) for row in shown.rows]
+    assert [list(row.values()) for row in answer["rows"]] == [days_as_listed(row.cells) for row in shown.rows]
     assert answer["columns"] == get(office, "format=json").json()["columns"]
     chosen = get(office, "columns=部&columns=要配慮個人情報&format=json").json()["rows"][0]
     assert chosen == {"件名": "丙", "要配慮個人情報": "未確認", "部": "教育部"}

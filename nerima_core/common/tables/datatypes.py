@@ -1,12 +1,23 @@
 """Basic types for reading and writing table files: the error class and the result of an export."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 CONDITIONS_SHEET = "出力条件"  # an export's extra sheet that lists its filters; it is not imported
+TALLY_SHEET = "集計"  # an export's extra sheet that counts its rows; it is not imported either
 
 
 class TableError(ValueError):
     """A file cannot be read as a table, or a table cannot be written. The message is for the user."""
+
+
+@dataclass(frozen=True)
+class Table:
+    """A table to write: its title, its headings, and its rows of cell texts."""
+
+    title: str
+    columns: Sequence[str]
+    rows: Sequence[Sequence[str]]
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,10 +10,10 @@ from pathlib import PurePath
 from nerima_core.common.file_formats import ARCHIVE, format_name
 from nerima_core.common.tables import archives, html_tables, limits
 from nerima_core.common.tables.budget import Budget, OverBudget
-from nerima_core.common.tables.datatypes import CONDITIONS_SHEET, TableError
+from nerima_core.common.tables.datatypes import CONDITIONS_SHEET, TALLY_SHEET, TableError
 from nerima_core.common.tables.decoding import decode
 from nerima_core.common.tables.formula_escaping import unescape_formula
-from nerima_core.common.tables.sheets import Book, SheetBuilder, SheetRow
+from nerima_core.common.tables.sheets import Book, Sheet, SheetBuilder, SheetRow
 from nerima_core.common.text import strip_invisible
 
 CSV_SUFFIXES = (".csv", ".txt", ".tsv")
@@ -50,7 +50,7 @@ def is_quick_to_read(files: Iterable[tuple[str, bytes]]) -> bool:
 def read_book(filename: str, content: bytes, budget: Budget | None = None) -> Book:
     """Read the sheets of a CSV, .xlsx, .xls or .ods file, or the tables of a .docx file.
 
-    An export's sheet of filters (CONDITIONS_SHEET) is left out unless it is the only sheet. The format of an .xls file
+    An export's sheets of filters and counts are left out unless there is no other sheet. The format of an .xls file
     is detected from its content, which is often text or HTML. The files of one upload share a `budget`.
 
     Raises TableError, with a Japanese message, for any other file and for one that exceeds `common.tables.limits`.
@@ -72,7 +72,7 @@ def read_book(filename: str, content: bytes, budget: Budget | None = None) -> Bo
         suffix, is_export = EXCEL_SUFFIX, False
     if suffix in _READERS and not is_export:
         book: Book = import_module(f"nerima_core.common.tables.{_READERS[suffix]}").read(filename, content, budget)
-        book.sheets = [sheet for sheet in book.sheets if sheet.name != CONDITIONS_SHEET] or book.sheets
+        book.sheets = _without_export_notes(book.sheets) or book.sheets
         return book
     if content.startswith(archives.ZIP):
         actual = format_name(content) or ARCHIVE
@@ -104,6 +104,12 @@ def read_as_seen(filename: str, content: bytes, budget: Budget | None = None) ->
                 row.covered = {at: one._replace(text=strip_invisible(one.text)) for at, one in row.covered.items()}
         sheet.rows = [row for row in sheet.rows if any(row.cells)]
     return book
+
+
+def _without_export_notes(sheets: list[Sheet]) -> list[Sheet]:
+    if all(sheet.name != CONDITIONS_SHEET for sheet in sheets):
+        return sheets  # in a file that is no export, a sheet named 集計 may hold the rows
+    return [sheet for sheet in sheets if sheet.name not in (CONDITIONS_SHEET, TALLY_SHEET)]
 
 
 def _delimiter(text: str) -> str:

@@ -21,7 +21,7 @@ from nerima_core.history.optional_encryption import Sealable
 from nerima_core.history.sealed import SealedField
 from nerima_core.organization.department_names import full_name_of
 from nerima_core.organization.models import Department
-from nerima_core.web.columns import DATE, NUMBER, Column, ColumnKind
+from nerima_core.web.columns import DATE, NUMBER, UNKNOWN_LABEL, Column, ColumnKind
 
 EMPTY, FILLED = "", "\n"  # the tokens for "empty" and "not empty"; no real value has them
 DAYS = (ColumnKind.DATE, ColumnKind.YEAR)
@@ -65,10 +65,18 @@ class Facet:
             return list(json.loads(str(value)))
         return [self.token(value)]
 
+    @property
+    def unknown_tokens(self) -> list[str]:
+        """The tokens of the values that mean "nobody has answered yet"."""
+        labelled = [token for token, label in self.labels.items() if label == UNKNOWN_LABEL]
+        return list(dict.fromkeys([*labelled, *map(self.token, self.column.unknown)]))
+
     def label(self, token: str) -> str:
         """Return the display label for a token, which is a column value as written in a URL."""
         if token in self.labels:
             return self.labels[token]
+        if token == EMPTY and None in self.column.unknown:
+            return UNKNOWN_LABEL
         if token in (EMPTY, FILLED):
             return "記入あり" if token else "空欄"
         if self.kind in DAYS:

@@ -7,9 +7,9 @@ from django.http import QueryDict
 from nerima_core.common import column_selection
 from nerima_core.web.columns import Column
 from nerima_core.web.facets.conditions import PREFIX, column_in, parameter_names_of
-from nerima_core.web.facets.queries import SORT, TALLY
+from nerima_core.web.facets.queries import ACROSS, SORT, TALLY, UNKNOWN
 
-_NAMING = (SORT, TALLY, column_selection.NAME)  # the parameters whose values are column names
+_NAMING = (SORT, TALLY, ACROSS, UNKNOWN, column_selection.NAME)  # the parameters whose values are column names
 
 
 def with_current_column_names(params: QueryDict, columns: Sequence[Column]) -> QueryDict:

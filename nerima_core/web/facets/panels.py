@@ -1,47 +1,53 @@
-"""Builds a list page's sort links, condition chips, filter panel (条件を追加) and tally panel (集計)."""
+"""Builds a list page's sort links, condition chips and filter panel (条件を追加)."""
 
 from collections import Counter
 from collections.abc import Iterable
 from typing import Any
 from urllib.parse import quote_plus, urlencode
 
-from nerima_core.web.columns import ColumnKind
+from nerima_core.web.columns import UNKNOWN_LABEL, ColumnKind
 from nerima_core.web.facets.conditions import PREFIX, parameter_names_of
 from nerima_core.web.facets.definitions import DAYS, EMPTY, FILLED, Facet
-from nerima_core.web.facets.queries import PICK, SORT, TALLY, ListQuery
+from nerima_core.web.facets.queries import PICK, SORT, TALLY, UNKNOWN, ListQuery
 
 APPLY = "apply"
-_PASSING = ("page", "older", "newer", "export", "items", PICK, APPLY)
-_MOST_GROUPS, _MOST_OPTIONS = 50, 300
+_PASSING = ("page", "older", "newer", "export", "items", "allow_missing", PICK, APPLY)
+_MOST_OPTIONS = 300
 _RANGES = {ColumnKind.DATE: ("から", "まで"), ColumnKind.NUMBER: ("以上", "以下")}
 
 
 def context_of(query: ListQuery) -> dict[str, Any]:
     """Return the context `list.facets` for ui/list.html.
 
-    The filter and tally panels cost queries, so they are built only when they are opened.
+    The filter panel costs queries, so it is built only when it is opened.
     """
     if not query.offered:
         return {}
-    tally_url, tallied = _url_before(query, TALLY), query.params.get(TALLY, "")
     pick_url = _url_before(query, PICK)
+    chips = [
+        {"label": one.describe(), "edit_url": pick_url + quote_plus(name), "url": url(query, parameter_names_of(name))}
+        for name, one in query.conditions.items()
+    ]
+    if query.any_unknown:
+        chips.append({"label": describe_any_unknown(query), "edit_url": f"{pick_url}1", "url": url(query, [UNKNOWN])})
     return {
-        "chips": [
-            {
-                "label": one.describe(),
-                "edit_url": pick_url + quote_plus(name),
-                "url": url(query, parameter_names_of(name)),
-            }
-            for name, one in query.conditions.items()
-        ],
+        "chips": chips,
         "errors": list(query.errors.values()),
         "pick_url": f"{pick_url}1",
         "picker": _picker(query) if query.params.get(PICK) or query.errors else None,
-        "tallies": [(column.condition_label, tally_url + quote_plus(name)) for name, column in query.offered.items()],
-        "tally": _tally(query, tallied) if tallied in query.offered else None,
         "sorts": _sorts(query),
         "order": sort_order_label(query),
     }
+
+
+def describe_any_unknown(query: ListQuery) -> str:
+    """Return the condition of `?unknown=` as Japanese text, such as 「要配慮個人情報」または「保存先」が未確認."""
+    return f"{join_labels(query, query.any_unknown)}が{UNKNOWN_LABEL}"
+
+
+def join_labels(query: ListQuery, names: Iterable[str]) -> str:
+    """Return the labels of the named columns as Japanese alternatives: 「要配慮個人情報」または「保存先」."""
+    return "または".join(f"「{query.offered[name].condition_label}」" for name in names)
 
 
 def sort_order_label(query: ListQuery) -> str:
@@ -56,12 +62,14 @@ def url(query: ListQuery, without: Iterable[str] = (), added: Iterable[tuple[str
 
     Empty parameters are dropped, and so are one-off ones such as `export` and `pick`.
     """
-    return f"?{urlencode([*_pairs(query, without), *added])}"
+    return f"?{urlencode([*kept_pairs(query, without), *added])}"
 
 
-def _pairs(query: ListQuery, without: Iterable[str] = ()) -> list[tuple[str, str]]:
+def kept_pairs(query: ListQuery, without: Iterable[str] = ()) -> list[tuple[str, str]]:
+    """Return the parameters that a link or a form of the list passes on, except those named in `without`."""
     dropped = {*_PASSING, *without}
-    return [(key, text) for key, texts in query.params.lists() if key not in dropped for text in texts if text]
+    pairs = [(key, text) for key, texts in query.params.lists() if key not in dropped for text in texts if text]
+    return [(key, text) for key, text in pairs if key != UNKNOWN or text in query.any_unknown]
 
 
 def _url_before(query: ListQuery, name: str) -> str:
@@ -80,44 +88,20 @@ def _sorts(query: ListQuery) -> dict[str, tuple[str, str]]:
     return links
 
 
-def _parameter(facet: Facet, token: str) -> tuple[str, str]:
+def parameter_for(facet: Facet, token: str) -> tuple[str, str]:
+    """Return the query parameter, as a name and a value, that selects the rows with this token."""
     values, *_, empty = parameter_names_of(facet.column.name)
     return (empty, "0" if token else "1") if token in (EMPTY, FILLED) else (values, token)
 
 
-def _in_order(facet: Facet, counts: Counter[str]) -> list[str]:
-    """Return the counted tokens in display order: years and numbers descending, others by frequency, empty last."""
+def rank_tokens(facet: Facet, counts: Counter[str]) -> list[str]:
+    """Return the counted tokens by importance: years and numbers descending, others by frequency, empty last."""
     is_numeric = facet.kind in (*DAYS, ColumnKind.NUMBER)
     filled = sorted(set(counts) - {EMPTY}, key=lambda token: (-(int(token) if is_numeric else counts[token]), token))
     return filled + [EMPTY] * (EMPTY in counts)
 
 
-def _tally(query: ListQuery, name: str) -> dict[str, Any]:
-    facet, counts = query.facet(name), query.counts(name)
-    tokens, largest = _in_order(facet, counts), max(counts.values(), default=1)
-    values, *_, empty = parameter_names_of(name)
-    # A group's link keeps the search words and the range, since a fiscal year may lie only partly in the range. The
-    # empty group's link drops them, because no empty cell matches them.
-    groups = [
-        {
-            "label": facet.label(token),
-            "count": counts[token],
-            "percent": 100 * counts[token] // largest,
-            "url": url(query, [values, empty] if token else parameter_names_of(name), _narrowed(query, facet, token)),
-        }
-        for token in tokens[:_MOST_GROUPS]
-    ]
-    rest = tokens[_MOST_GROUPS:]
-    return {
-        "label": f"{facet.column.condition_label}{'の年度' if facet.kind is ColumnKind.DATE else ''}別",
-        "groups": groups,
-        "rest": rest and {"kinds": len(rest), "count": sum(counts[token] for token in rest)},
-        "total": query.result().count() if facet.column.is_multiple else counts.total(),
-        "close_url": url(query, [TALLY]),
-    }
-
-
-def _narrowed(query: ListQuery, facet: Facet, token: str) -> list[tuple[str, str]]:
+def narrow_to(query: ListQuery, facet: Facet, token: str) -> list[tuple[str, str]]:
     """Return the query parameter that filters the list to the column value `token`, for a link beside its count.
 
     Return `[]` for "not empty" while the column is filtered by search words, since "or not empty" would cancel those
@@ -125,7 +109,7 @@ def _narrowed(query: ListQuery, facet: Facet, token: str) -> list[tuple[str, str
     """
     condition = query.conditions.get(facet.column.name)
     is_needless = token == FILLED and condition and condition.words and FILLED not in condition.blanks
-    return [] if is_needless else [_parameter(facet, token)]
+    return [] if is_needless else [parameter_for(facet, token)]
 
 
 def _picker(query: ListQuery) -> dict[str, Any]:
@@ -138,7 +122,7 @@ def _picker(query: ListQuery) -> dict[str, Any]:
     own = [key for key in query.params if key.startswith(PREFIX)]
     return {
         "groups": groups.items(),
-        "hidden": _pairs(query, [*own, TALLY]),
+        "hidden": kept_pairs(query, [*own, TALLY]),
         "tallies": [
             (name, column.condition_label, name == query.params.get(TALLY)) for name, column in query.offered.items()
         ],
@@ -152,7 +136,7 @@ def _fields(query: ListQuery, name: str) -> dict[str, Any]:
     is_listed = facet.kind in (ColumnKind.CHOICE, ColumnKind.YES_NO, *DAYS)
     counts = query.counts(name, without_own=True) if is_listed else None
     chosen = query.conditions[name].tokens if name in query.conditions else ()
-    tokens = [*facet.labels, *_in_order(facet, counts or Counter())[:_MOST_OPTIONS], *chosen]
+    tokens = [*facet.labels, *rank_tokens(facet, counts or Counter())[:_MOST_OPTIONS], *chosen]
     if facet.kind is ColumnKind.CHOICE and not facet.labels:
         tokens.sort(key=lambda token: (token == EMPTY, token))
     tokens += [
@@ -168,14 +152,14 @@ def _fields(query: ListQuery, name: str) -> dict[str, Any]:
         "is_date": facet.kind is ColumnKind.DATE,
         "inputs": [(key, params.get(key, ""), words) for key, words in inputs],
         "options": [
-            (*_parameter(facet, token), facet.label(token), _is_set(query, facet, token), _count(counts, token))
+            (*parameter_for(facet, token), facet.label(token), _is_set(query, facet, token), _count(counts, token))
             for token in dict.fromkeys(tokens)
         ],
     }
 
 
 def _is_set(query: ListQuery, facet: Facet, token: str) -> bool:
-    key, text = _parameter(facet, token)
+    key, text = parameter_for(facet, token)
     return text in query.params.getlist(key)
 
 

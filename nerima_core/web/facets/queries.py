@@ -5,9 +5,9 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from itertools import product
-from typing import Any
+from typing import Any, Self
 
-from django.db.models import CharField, Count, F, Model, QuerySet, Value
+from django.db.models import CharField, Count, F, Model, Q, QuerySet, Value
 from django.db.models.functions import Cast, Concat, StrIndex
 from django.http import QueryDict
 from django.utils.functional import cached_property
@@ -24,6 +24,7 @@ from nerima_core.web.facets.conditions import (
     read_condition,
 )
 from nerima_core.web.facets.definitions import (
+    EMPTY,
     Facet,
     comparable_value,
     computed_facet,
@@ -31,7 +32,8 @@ from nerima_core.web.facets.definitions import (
     stored_facet,
 )
 
-SORT, TALLY, PICK = "sort", "tally", "pick"
+SORT, TALLY, ACROSS, PICK = "sort", "tally", "across", "pick"
+UNKNOWN = "unknown"  # names columns with a condition, of which a row must have an unknown answer in at least one
 _DIGITS = re.compile(r"([0-9]{1,18})")
 
 
@@ -52,8 +54,14 @@ class ListQuery:
         self.conditions: dict[str, Condition] = {}
         self.errors: dict[str, str] = {}
         self._read_conditions()
+        named = [name for name in params.getlist(UNKNOWN) if name in self.conditions]
+        self.any_unknown = {name: _match_unknown(self.facet(name)) for name in named if self.facet(name).unknown_tokens}
         self.is_descending = params.get(SORT, "").startswith("-")
         self.sorted_by = name if (name := params.get(SORT, "").removeprefix("-")) in self.offered else ""
+
+    def with_params(self, params: QueryDict) -> Self:
+        """Return the query of the same list under other parameters."""
+        return type(self)(params, self.columns, self.rows, self._view)
 
     def _is_offered(self, column: Column) -> bool:
         if column.expression is False:
@@ -83,8 +91,9 @@ class ListQuery:
         """The condition, sort and tally parameters that the links and forms of the list's other filters
         must preserve.
         """
-        names = [*(key for name in self.conditions for key in parameter_names_of(name)), SORT, TALLY]
-        return [(key, text) for key in names for text in self.params.getlist(key) if text]
+        names = [*(key for name in self.conditions for key in parameter_names_of(name)), SORT, TALLY, ACROSS]
+        pairs = [(key, text) for key in names for text in self.params.getlist(key) if text]
+        return [*pairs, *((UNKNOWN, name) for name in self.any_unknown)]
 
     def facet(self, name: str) -> Facet:
         """Return the Facet, which filters and counts rows by value, of the list column `name`. It is cached."""
@@ -95,6 +104,14 @@ class ListQuery:
                 column, [] if column.kind else [*self._computed_values(name).values()]
             )
         return self._facets[name]
+
+    def needs_all_rows(self, name: str) -> bool:
+        """Return whether counting by the column would load every row of a queryset. Finding that out loads none."""
+        if not self._is_stored:
+            return False
+        if name not in self._facets and (stored := stored_facet(self.offered[name], self.rows)):
+            self._facets[name] = stored
+        return name not in self._facets or self._facets[name].expression is None
 
     # Computed values
 
@@ -114,7 +131,19 @@ class ListQuery:
 
     def _keys(self, conditions: Mapping[str, Condition]) -> list[Any]:
         columns = [(condition, self._computed_values(name)) for name, condition in conditions.items()]
-        return [key for key in self._loaded if all(condition.holds(values[key]) for condition, values in columns)]
+        keys = [key for key in self._loaded if all(condition.holds(values[key]) for condition, values in columns)]
+        if self._is_stored or not (alternatives := self._alternatives(conditions)):
+            return keys
+        unknown = self._keys_meeting_any(alternatives)
+        return [key for key in keys if key in unknown]
+
+    def _keys_meeting_any(self, conditions: Mapping[str, Condition]) -> set[Any]:
+        columns = [(condition, self._computed_values(name)) for name, condition in conditions.items()]
+        return {key for condition, values in columns for key, value in values.items() if condition.holds(value)}
+
+    def _alternatives(self, conditions: Mapping[str, Condition]) -> dict[str, Condition]:
+        """Return the conditions of `?unknown=` that go with `conditions`. A row must meet one, if there are any."""
+        return {name: one for name, one in self.any_unknown.items() if name in conditions}
 
     def _in_order(self, keys: Iterable[Any]) -> list[Any]:
         values, keys = self._computed_values(self.sorted_by), list(keys)
@@ -139,6 +168,9 @@ class ListQuery:
     def _filtered(self, conditions: Mapping[str, Condition]) -> Any:
         computed = {name: one for name, one in conditions.items() if one.facet.expression is None}
         rows = narrowed(self.rows, [one for name, one in conditions.items() if name not in computed])
+        if alternatives := self._alternatives(conditions):
+            keys = self._keys_meeting_any({name: one for name, one in alternatives.items() if name in computed})
+            rows = meeting_any(rows, [one for name, one in alternatives.items() if name not in computed], keys)
         return rows.filter(pk__in=self._keys(computed)) if computed else rows
 
     def sort(self, rows: Any) -> Any:
@@ -255,6 +287,15 @@ def narrowed(rows: QuerySet, conditions: Iterable[Condition]) -> QuerySet:
     return rows
 
 
+def meeting_any(rows: QuerySet, conditions: Iterable[Condition], keys: Iterable[object] = ()) -> QuerySet:
+    """Return the rows that meet at least one of the conditions, or whose primary key is among `keys`."""
+    found = Q(pk__in=list(keys))
+    for at, condition in enumerate(conditions):
+        rows = rows.alias(**{f"facet_any_{at}": condition.facet.expression})
+        found |= condition.as_q(f"facet_any_{at}")
+    return rows.filter(found)
+
+
 def grouped_values(rows: QuerySet, facets: Sequence[Facet]) -> Iterable[Sequence[object]]:
     """Return each combination of the rows' values in the columns, followed by its number of rows."""
     named = {f"facet_value_{at}": facet.expression for at, facet in enumerate(facets)}
@@ -266,6 +307,11 @@ def cell_values(rows: QuerySet, facets: Sequence[Facet]) -> dict[object, Sequenc
     """Return a dict from each row's primary key to its values in the columns."""
     named = {f"cell_{at}": facet.expression for at, facet in enumerate(facets)}
     return {pk: values for pk, *values in rows.order_by().annotate(**named).values_list("pk", *named)}
+
+
+def _match_unknown(facet: Facet) -> Condition:
+    tokens = facet.unknown_tokens
+    return Condition(facet, tuple(filter(None, tokens)), (), None, None, (EMPTY,) * (EMPTY in tokens))
 
 
 def _is_one_value(condition: Condition) -> bool:

@@ -11,7 +11,7 @@ from django.utils.functional import cached_property
 from nerima_core.web.columns import Column
 from nerima_core.web.facets.conditions import Condition
 from nerima_core.web.facets.definitions import Facet, stored_facet
-from nerima_core.web.facets.queries import ListQuery, cell_values, grouped_values, narrowed
+from nerima_core.web.facets.queries import ListQuery, cell_values, grouped_values, meeting_any, narrowed
 from nerima_core.web.unions import Union
 
 
@@ -48,11 +48,13 @@ class UnionQuery(ListQuery):
         return self.sort(self._filtered(self.conditions))
 
     def _filtered(self, conditions: Mapping[str, Condition]) -> Union:
-        parts = {
-            part: narrowed(rows, [replace(one, facet=self._facet_in(part, name)) for name, one in conditions.items()])
-            for part, rows in self.rows.parts.items()
-        }
+        parts = {part: narrowed(rows, self._bind(part, conditions)) for part, rows in self.rows.parts.items()}
+        if alternatives := self._alternatives(conditions):
+            parts = {part: meeting_any(rows, self._bind(part, alternatives)) for part, rows in parts.items()}
         return replace(self.rows, parts=parts)
+
+    def _bind(self, part: str, conditions: Mapping[str, Condition]) -> list[Condition]:
+        return [replace(one, facet=self._facet_in(part, name)) for name, one in conditions.items()]
 
     def sort(self, rows: Union) -> Union:
         if not self.sorted_by:

@@ -285,15 +285,6 @@ def options(choices: Iterable[tuple[Any, Any, bool]]) -> SafeString:
     return SafeString("".join(drawn))
 
 
-@register.simple_tag
-def link_items(links: Iterable[tuple[Any, str]]) -> SafeString:
-    """Render an <li> with a link for each (label, URL): `{% link_items links %}`.
-
-    A template loop would slow down every list.
-    """
-    return SafeString("".join(f'<li><a href="{escape(url)}">{escape(str(label))}</a></li>' for label, url in links))
-
-
 @register.simple_tag(takes_context=True)
 def headings(context: Context, columns: Iterable[Column]) -> SafeString:
     """Render a list's <th> cells, with their sort links: `{% headings columns %}`."""

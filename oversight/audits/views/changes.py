@@ -1,7 +1,6 @@
 """変更履歴のページ: search, one record through time, what is unusual, evidence to take away."""
 
 from collections.abc import Sequence
-from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any
 
@@ -71,7 +70,7 @@ class ChangeListView(ListView):
         if makes_file and not self.errors:
             if (rows := _few(self.listed, searching.MOST_IN_A_FILE)) is not None:
                 export = list_exports.of(self.title, [*searching.COLUMNS, readable_column(rows)], rows, self.today)
-                export = replace(export, conditions=self.get_conditions)
+                export = self.describe_export(export)
                 return list_exports.export_response(request, export, IndexedChange.objects.none())
             self.refusal = _too_many(searching.MOST_IN_A_FILE)
         return list_exports.json_error_response(self.errors or [self.refusal]) if is_json else super().get(request)
@@ -110,7 +109,7 @@ class ChangeListView(ListView):
         return page
 
     def get_frame(self, page: ListPage) -> dict[str, Any]:
-        own = {"count": searching.count_in_words(page.total), "exports": list_exports.menu(self.request)}
+        own = {"count": searching.count_in_words(page.total), "exports": list_exports.menu(self.request, has_pdf=True)}
         return super().get_frame(page) | own
 
     def get_empty(self) -> dict[str, str]:

@@ -1,11 +1,13 @@
 """What is written: harmless, and in CP932 with each loss told."""
 
 import io
+from datetime import datetime
 
 import pytest
 from openpyxl import load_workbook
 
 from nerima_core.common.tables.datatypes import Replacement, TableError
+from nerima_core.common.tables.date_cells import DateText
 from nerima_core.common.tables.writer import csv_bytes, write_csv, xlsx_bytes
 from tests.exported import read_table
 
@@ -95,6 +97,19 @@ def test_excel_has_a_bold_frozen_header_and_columns_as_wide_as_their_texts():
     assert sheet.freeze_panes == "A2"
     assert [cell.font.bold for cell in sheet[1]] == [True, True]
     assert [sheet.column_dimensions[letter].width for letter in "AB"] == [8, 24]
+    assert (sheet.auto_filter.ref, sheet.print_title_rows) == ("A1:B2", "$1:$1")
+    setup = sheet.page_setup
+    assert (sheet.sheet_properties.pageSetUpPr.fitToPage, setup.fitToWidth, setup.fitToHeight) == (True, 1, 0)
+
+
+def test_only_a_whole_day_becomes_a_date_and_it_is_shown_in_era_style():
+    days = ["R4.6.1", "2022-06-01", "令和4年6月1日", "R4.6.1 9:05"]
+    texts = ["R4.6", "R3年度", "R4.6.1以降継続", "令和4年6月1日予定", "R4.2.30", "M30.1.1", "=1+1"]
+    rows = [[DateText(text), "R4.6.1"] for text in (*days, *texts)]
+    sheet = load_workbook(io.BytesIO(xlsx_bytes(["日", "番号"], rows))).active
+    wanted = [*[datetime(2022, 6, 1)] * 3, datetime(2022, 6, 1, 9, 5), *texts]  # noqa: DTZ001
+    assert list(sheet.values)[1:] == [(value, "R4.6.1") for value in wanted]
+    assert sheet["A2"].number_format == "[$-411]ge.m.d"
 
 
 def test_a_text_too_long_for_excel_is_refused_with_its_place():

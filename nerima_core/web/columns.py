@@ -68,6 +68,7 @@ class Column:
     has_only_choices  no row has a value outside `choices`, so a condition on another value is invalid
     unknown  the values that mean "nobody has answered yet"; None stands for an empty cell. A choice labelled 未確認 is
              one of them without being named. Rows with such a value are counted beside a condition on the column
+    has_few_values  offers a column without `choices` as the second one of a cross table, whatever it costs to count
     former_names  returns the column's earlier names in URLs
     group    the group under which the filter panel lists the column
     """
@@ -94,6 +95,7 @@ class Column:
     is_counted_together: bool = False
     expression_label: str = ""
     has_only_choices: bool = False
+    has_few_values: bool = False
     unknown: tuple[object, ...] = ()
     former_names: Callable[[], list[str]] = list
 
@@ -174,7 +176,7 @@ def field_columns(model: Any, *names: str, group: str = "基本") -> list[Column
 
 def state_column(label: str = "状態", css: str = "", **options: Any) -> Column:
     """Return a column that shows the row's `shown_state` as a chip."""
-    return Column(label, "shown_state.label", css, html=_state, kind=ColumnKind.CHOICE, **options)
+    return Column(label, "shown_state.label", css, html=_state, kind=ColumnKind.CHOICE, has_few_values=True, **options)
 
 
 def text_list_column(label: str, words: Callable[[Any], list[str]], **options: Any) -> Column:

@@ -162,7 +162,9 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         levels = {"部": division_of, "実施機関": organ_of} if path else {}
         taken = {column.label for column in columns}
         return [
-            extra_column(name, partial(of, path), ColumnKind.CHOICE) for name, of in levels.items() if name not in taken
+            extra_column(name, partial(of, path), ColumnKind.CHOICE, has_few_values=True)
+            for name, of in levels.items()
+            if name not in taken
         ]
 
     def with_details(self, rows: Any) -> Any:

@@ -105,13 +105,12 @@ class ListQuery:
             )
         return self._facets[name]
 
-    def needs_all_rows(self, name: str) -> bool:
-        """Return whether counting by the column would load every row of a queryset. Finding that out loads none."""
+    def is_cheap(self, name: str) -> bool:
+        """Return whether the column's values cost little: it is a model field, or the rows are in memory already."""
         if not self._is_stored:
-            return False
-        if name not in self._facets and (stored := stored_facet(self.offered[name], self.rows)):
-            self._facets[name] = stored
-        return name not in self._facets or self._facets[name].expression is None
+            return isinstance(self.rows, Sequence)
+        column = self.offered[name]
+        return isinstance(column.expression or column.value, str) and stored_facet(column, self.rows) is not None
 
     # Computed values
 

@@ -196,19 +196,30 @@ class _Counts:
 def find_columns_with_few_values(query: ListQuery) -> list[str]:
     """Return the names of the columns whose values fit side by side on a page. Dates count by fiscal year.
 
-    The values of the columns that declare no choices are counted together, in one query.
+    The values of the columns that only the rows can tell about are counted together, in one query.
     """
-    few, uncounted = [], []
-    for name, column in query.offered.items():
-        if query.needs_all_rows(name):  # judge by the declaration, which is far cheaper than computing every row
-            is_listed = column.kind in (ColumnKind.CHOICE, ColumnKind.YES_NO, *DAYS)
-            few += [name] if is_listed and len(column.choices) <= _MOST_COLUMNS else []
-        elif (facet := query.facet(name)).kind is ColumnKind.CHOICE and not set(facet.labels) - {EMPTY}:
-            uncounted.append(name)
-        elif facet.kind in (ColumnKind.CHOICE, ColumnKind.YES_NO, *DAYS) and len(facet.labels) <= _MOST_COLUMNS:
-            few.append(name)
+    verdicts = {name: _has_few_values(query, name) for name in query.offered}
+    uncounted = [name for name, verdict in verdicts.items() if verdict is None]
     groups = query.groups(*uncounted) if uncounted else Counter()
-    return few + [name for at, name in enumerate(uncounted) if len({key[at] for key in groups}) <= _MOST_COLUMNS]
+    for at, name in enumerate(uncounted):
+        verdicts[name] = len({key[at] for key in groups}) <= _MOST_COLUMNS
+    return [name for name, verdict in verdicts.items() if verdict]
+
+
+def _has_few_values(query: ListQuery, name: str) -> bool | None:
+    """Return whether the column has few values, or None if they must be counted.
+
+    A column that is costly to evaluate is judged by its declaration alone.
+    """
+    column = query.offered[name]
+    facet = query.facet(name) if query.is_cheap(name) else None
+    kind = facet.kind if facet else column.kind
+    choices = set(facet.labels if facet else column.choices) - {EMPTY, None}
+    if column.has_few_values or kind in (ColumnKind.YES_NO, *DAYS):
+        return True
+    if choices:
+        return len(choices) <= _MOST_COLUMNS
+    return None if facet and kind is ColumnKind.CHOICE else False
 
 
 def choose_first_column(query: ListQuery) -> str:

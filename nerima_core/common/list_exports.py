@@ -36,7 +36,9 @@ _CSV = "text/csv; charset={}"
 _XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 _SHOWN = 200
 # The most that one PDF takes. Laying out more would need minutes and gigabytes.
-PDF_COLUMNS, PDF_CELLS, PDF_CHARACTERS = 24, 10_000, 200_000
+PDF_COLUMNS = 24
+PDF_CELLS = 10_000
+PDF_CHARACTERS = 200_000
 UNKNOWN_COUNT_LABEL = "ほかに未確認"
 
 
@@ -88,7 +90,9 @@ class Export:
     def describe(self, count: int) -> list[tuple[str, str]]:
         """Return the lines that a file of `count` rows states about itself: its conditions and its counts."""
         counts = {"件数": count, UNKNOWN_COUNT_LABEL: self.unknown_count()}
-        figures = [(label, FigureText(f"{one:,}{self.unit}")) for label, one in counts.items() if one is not None]
+        figures = [
+            (label, FigureText(f"{number:,}{self.unit}")) for label, number in counts.items() if number is not None
+        ]
         notes = [("注", note) for note in self.tally.notes] if self.tally else []
         return [*self.conditions(), *figures, *notes]
 
@@ -258,16 +262,21 @@ def _excel(request: HttpRequest, export: Export) -> HttpResponse:
 
 def _pdf(request: HttpRequest, export: Export) -> HttpResponse:
     if tally := export.tally:
-        title, count, table = f"{export.title}　{tally.table.title}", tally.total, tally.table
+        title = f"{export.title}　{tally.table.title}"
+        count = tally.total
+        table = tally.table
     else:
         rows = list(progress.tracked(islice(export.rows, PDF_CELLS // len(export.columns) + 1)))
         headings = [export.printed_labels.get(name, name) for name in export.columns]
-        title, count, table = export.title, len(rows), Table(export.title, headings, rows)
+        title = export.title
+        count = len(rows)
+        table = Table(export.title, headings, rows)
     if excess := _describe_excess(table):
         refusal = f"{excess}条件で絞り込むか、表示する項目を減らしてください。Excelでは、すべてを出力できます。"
         excel_url = query_string_with(request.GET, export="xlsx")
         return _page(request, export, {"refusal": refusal, "excel_url": excel_url}, status=422)
-    name, back_url = export.file_name(PDF).removesuffix(f".{PDF}"), query_string_with(request.GET, export="", items="")
+    name = export.file_name(PDF).removesuffix(f".{PDF}")
+    back_url = query_string_with(request.GET, export="", items="")
     return _PRINTERS[PDF](request, Printout(title, export.describe(count), table, name, back_url))
 
 

@@ -15,7 +15,9 @@ from nerima_core.printing import output, pdf
 from nerima_core.printing.responses import pdf_response
 
 # Widths are in half-width characters of the table's type (page.css).
-_PORTRAIT, _LANDSCAPE, _LANDSCAPE_IN_SMALL_TYPE = 110, 168, 216
+_PORTRAIT = 110
+_LANDSCAPE = 168
+_LANDSCAPE_IN_SMALL_TYPE = 216
 _PADDING = 2
 _SHORTEST_WRAPPED = 16  # columns that would have to be narrower get smaller type instead
 _CELLS_AT_ONCE = 1_000  # about two seconds
@@ -59,8 +61,8 @@ def render_table(printout: Printout) -> str:
 
 def _fit(needed: Sequence[int], room: int) -> list[int]:
     """Narrow only the widest columns until all fit into `room`, so that dates and short names stay on one line."""
-    limit = next((most for most in range(max(needed), 1, -1) if sum(min(one, most) for one in needed) <= room), 1)
-    return [min(one, limit) for one in needed]
+    limit = next((most for most in range(max(needed), 1, -1) if sum(min(width, most) for width in needed) <= room), 1)
+    return [min(width, limit) for width in needed]
 
 
 def _render_cells(cells: Sequence[str]) -> SafeString:

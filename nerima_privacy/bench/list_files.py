@@ -16,16 +16,21 @@ from nerima_privacy.bench.rows import BenchWard
 from nerima_privacy.bench.timing import Line, timed
 from nerima_privacy.bench.visitors import Visitor
 
-ROUNDS, FILE_ROUNDS = 30, 5
+ROUNDS = 30
+FILE_ROUNDS = 5
 # A file also pays for its queries, which the bare libraries do not; a workbook also formats each cell.
-TO_LIST, TO_BARE_WORKBOOK, TO_BARE_PRINT = 1.5, 3.0, 2.0
+TO_LIST = 1.5
+TO_BARE_WORKBOOK = 3.0
+TO_BARE_PRINT = 2.0
 
 
 def measure_list_files(ward: BenchWard) -> Iterator[Line]:
     """Measure the cross table of the outsourcing register against its list, and then their files."""
-    office, url = Visitor(ward.office), reverse("outsourcing_list")
+    office = Visitor(ward.office)
+    url = reverse("outsourcing_list")
     crossed = reverse("outsourcing_list", query={"tally": "部", "across": "要配慮個人情報"})
-    name, rounds = "外部委託のクロス集計／最初のページ", min(ROUNDS, ward.most_rounds)
+    name = "外部委託のクロス集計／最初のページ"
+    rounds = min(ROUNDS, ward.most_rounds)
     yield timed(name, office.getter(crossed), office.getter(url), target=TO_LIST, rounds=rounds)
     yield measure_workbook(ward, "外部委託の一覧", url)
     yield measure_pdf(ward, "外部委託のクロス集計", crossed)
@@ -35,7 +40,8 @@ def measure_workbook(ward: BenchWard, label: str, url: str) -> Line:
     """Measure the page's workbook against openpyxl writing the same texts without any format."""
     office = Visitor(ward.office)
     bare = partial(_write_bare_workbook, _read_table(office, url).rows)
-    ours, rounds = office.getter(_extend(url, "export=xlsx")), min(FILE_ROUNDS, ward.most_rounds)
+    ours = office.getter(_extend(url, "export=xlsx"))
+    rounds = min(FILE_ROUNDS, ward.most_rounds)
     return timed(f"{label}のExcel／素のopenpyxl", ours, bare, target=TO_BARE_WORKBOOK, rounds=rounds)
 
 
@@ -44,7 +50,8 @@ def measure_pdf(ward: BenchWard, label: str, url: str) -> Line:
     office = Visitor(ward.office)
     table = _read_table(office, url)
     bare = bare_print(document(render_table(Printout(label, [], table, label, url)), label))
-    ours, rounds = office.getter(_extend(url, "export=pdf")), min(FILE_ROUNDS, ward.most_rounds)
+    ours = office.getter(_extend(url, "export=pdf"))
+    rounds = min(FILE_ROUNDS, ward.most_rounds)
     return timed(f"{label}のPDF／素のWeasyPrint", ours, bare, target=TO_BARE_PRINT, rounds=rounds)
 
 

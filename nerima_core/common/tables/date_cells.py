@@ -7,7 +7,8 @@ from typing import NamedTuple
 
 from nerima_core.common import wareki
 
-_SHORT, _LONG = "[$-411]ge.m.d", '[$-411]ggge"年"m"月"d"日"'
+_SHORT = "[$-411]ge.m.d"
+_LONG = '[$-411]ggge"年"m"月"d"日"'
 _WHOLE_DAY = re.compile(
     r"(?P<day>[A-Z][0-9]{1,2}\.[0-9]{1,2}\.[0-9]{1,2}|[0-9]{4}-[0-9]{2}-[0-9]{2}"
     r"|(?P<long>\w{2}(?:元|[0-9]{1,2})年[0-9]{1,2}月[0-9]{1,2}日))"

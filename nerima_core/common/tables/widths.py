@@ -4,7 +4,8 @@ import unicodedata
 from collections.abc import Sequence
 from math import ceil
 
-NARROW, WIDE = 8, 44
+NARROW = 8
+WIDE = 44
 _SAMPLE = 500  # the number of rows that are measured, spread over the table
 
 

@@ -24,11 +24,19 @@ from nerima_core.common.tables.widths import NARROW, WIDE, count_lines, measure_
 # Escape characters that XML cannot contain, the carriage return (which XML would normalize), and literal text that
 # looks like Excel's _xHHHH_ escape.
 _TO_ESCAPE = re.compile("[\x00-\x08\x0b-\x1f\ufffe\uffff]|_(?=x[0-9A-Fa-f]{4}_)")
-_HEADING, _TEXT, _VALUE = "一覧の見出し", "一覧の文字", "一覧の数値"  # Excel lists these among its cell styles
-_PORTRAIT, _LANDSCAPE = 95, 230  # the total column width that is still legible on one A4 page
-_PADDING, _FILTER_BUTTON = 2, 2
+# Excel lists these among its cell styles.
+_HEADING = "一覧の見出し"
+_TEXT = "一覧の文字"
+_VALUE = "一覧の数値"
+# The total column width that is still legible on one A4 page.
+_PORTRAIT = 95
+_LANDSCAPE = 230
+_PADDING = 2
+_FILTER_BUTTON = 2
 _CONDITIONS_WIDTH = 76
-_LINE_HEIGHT, _TALLEST_ROW = 16, 409  # points
+# Heights are in points.
+_LINE_HEIGHT = 16
+_TALLEST_ROW = 409
 _A4 = 9
 
 
@@ -38,7 +46,8 @@ class ExportWorkbook:
     def __init__(self) -> None:
         self._book = Workbook(write_only=True)
         line = Side("thin", color="A6A6A6")
-        border, wrapped = Border(line, line, line, line), Alignment(vertical="top", wrap_text=True)
+        border = Border(line, line, line, line)
+        wrapped = Alignment(vertical="top", wrap_text=True)
         bold = Font(DEFAULT_FONT.name, DEFAULT_FONT.size, bold=True)
         for style in (
             NamedStyle(_HEADING, bold, PatternFill("solid", "E8F1FE"), border, wrapped, "@"),
@@ -65,7 +74,7 @@ class ExportWorkbook:
         """Add the sheet that says how the list was filtered, from lines of a label and a text."""
         sheet = self._add_sheet(CONDITIONS_SHEET, title, [measure_columns(lines, 2)[0] + _PADDING, _CONDITIONS_WIDTH])
         for number, (label, text) in enumerate(lines, start=1):
-            cells = [_make_cell(sheet, one, number, CONDITIONS_SHEET) for one in (label, text)]
+            cells = [_make_cell(sheet, part, number, CONDITIONS_SHEET) for part in (label, text)]
             cells[0].style = _HEADING
             cells[1].alignment = Alignment("left", "top", wrap_text=True)
             _fit_height(sheet, number, [text], [_CONDITIONS_WIDTH])
@@ -94,9 +103,12 @@ class ExportWorkbook:
         for position, width in enumerate(widths, start=1):
             sheet.column_dimensions[get_column_letter(position)].width = width
         sheet.sheet_properties.pageSetUpPr = PageSetupProperties(fitToPage=True)
-        setup, margins = sheet.page_setup, sheet.page_margins
-        setup.paperSize, setup.orientation = _A4, "portrait" if sum(widths) <= _PORTRAIT else "landscape"
-        setup.fitToWidth, setup.fitToHeight = max(ceil(sum(widths) / _LANDSCAPE), 1), 0
+        setup = sheet.page_setup
+        margins = sheet.page_margins
+        setup.paperSize = _A4
+        setup.orientation = "portrait" if sum(widths) <= _PORTRAIT else "landscape"
+        setup.fitToWidth = max(ceil(sum(widths) / _LANDSCAPE), 1)
+        setup.fitToHeight = 0
         margins.left = margins.right = 0.4
         margins.top = margins.bottom = 0.8
         # "&" begins a code in a header, which may have 255 characters.

@@ -65,7 +65,8 @@ def xlsx_bytes(
     """
     from nerima_core.common.tables.workbook import ExportWorkbook  # openpyxl is seldom needed, and slow to load
 
-    table, book = Table(title, columns, list(progress.tracked(rows))), ExportWorkbook()
+    table = Table(title, columns, list(progress.tracked(rows)))
+    book = ExportWorkbook()
     try:
         book.add_list(table, figure_columns)
         if conditions:

@@ -25,8 +25,12 @@ def context_of(query: ListQuery) -> dict[str, Any]:
         return {}
     pick_url = _url_before(query, PICK)
     chips = [
-        {"label": one.describe(), "edit_url": pick_url + quote_plus(name), "url": url(query, parameter_names_of(name))}
-        for name, one in query.conditions.items()
+        {
+            "label": condition.describe(),
+            "edit_url": pick_url + quote_plus(name),
+            "url": url(query, parameter_names_of(name)),
+        }
+        for name, condition in query.conditions.items()
     ]
     if query.any_unknown:
         chips.append({"label": describe_any_unknown(query), "edit_url": f"{pick_url}1", "url": url(query, [UNKNOWN])})

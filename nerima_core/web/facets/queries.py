@@ -32,7 +32,10 @@ from nerima_core.web.facets.definitions import (
     stored_facet,
 )
 
-SORT, TALLY, ACROSS, PICK = "sort", "tally", "across", "pick"
+SORT = "sort"
+TALLY = "tally"
+ACROSS = "across"
+PICK = "pick"
 UNKNOWN = "unknown"  # names columns with a condition, of which a row must have an unknown answer in at least one
 _DIGITS = re.compile(r"([0-9]{1,18})")
 
@@ -142,7 +145,7 @@ class ListQuery:
 
     def _alternatives(self, conditions: Mapping[str, Condition]) -> dict[str, Condition]:
         """Return the conditions of `?unknown=` that go with `conditions`. A row must meet one, if there are any."""
-        return {name: one for name, one in self.any_unknown.items() if name in conditions}
+        return {name: condition for name, condition in self.any_unknown.items() if name in conditions}
 
     def _in_order(self, keys: Iterable[Any]) -> list[Any]:
         values, keys = self._computed_values(self.sorted_by), list(keys)
@@ -168,8 +171,12 @@ class ListQuery:
         computed = {name: one for name, one in conditions.items() if one.facet.expression is None}
         rows = narrowed(self.rows, [one for name, one in conditions.items() if name not in computed])
         if alternatives := self._alternatives(conditions):
-            keys = self._keys_meeting_any({name: one for name, one in alternatives.items() if name in computed})
-            rows = meeting_any(rows, [one for name, one in alternatives.items() if name not in computed], keys)
+            keys = self._keys_meeting_any(
+                {name: condition for name, condition in alternatives.items() if name in computed}
+            )
+            rows = meeting_any(
+                rows, [condition for name, condition in alternatives.items() if name not in computed], keys
+            )
         return rows.filter(pk__in=self._keys(computed)) if computed else rows
 
     def sort(self, rows: Any) -> Any:
@@ -310,7 +317,8 @@ def cell_values(rows: QuerySet, facets: Sequence[Facet]) -> dict[object, Sequenc
 
 def _match_unknown(facet: Facet) -> Condition:
     tokens = facet.unknown_tokens
-    return Condition(facet, tuple(filter(None, tokens)), (), None, None, (EMPTY,) * (EMPTY in tokens))
+    blanks = (EMPTY,) if EMPTY in tokens else ()
+    return Condition(facet, tuple(filter(None, tokens)), words=(), lowest=None, highest=None, blanks=blanks)
 
 
 def _is_one_value(condition: Condition) -> bool:

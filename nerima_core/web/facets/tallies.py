@@ -3,7 +3,6 @@
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from typing import NamedTuple
 
 from django.utils.functional import cached_property
 
@@ -16,12 +15,15 @@ from nerima_core.web.facets.conditions import parameter_names_of
 from nerima_core.web.facets.definitions import DAYS, EMPTY, Facet
 from nerima_core.web.facets.queries import ACROSS, TALLY, ListQuery
 
-_MOST_ROWS, _MOST_COLUMNS = 300, 20  # further values are counted together
+# Further values are counted together.
+_MOST_ROWS = 300
+_MOST_COLUMNS = 20
 _TOTAL_LABEL = "合計"
 Selection = Mapping[str, Sequence[str]]  # the tokens that a figure counts, by column name
 
 
-class Figure(NamedTuple):
+@dataclass(frozen=True)
+class Figure:
     """A cell of a tally. `count` is None in the one cell that has no meaning, and `url` is "" if it is no link."""
 
     count: int | None
@@ -52,7 +54,8 @@ class Tally:
 
     def __init__(self, query: ListQuery, name: str, unknown: ListQuery | None) -> None:
         across = query.params.get(ACROSS, "")
-        self._query, self._name = query, name
+        self._query = query
+        self._name = name
         self._across = across if across in query.offered and across != name else ""
         self._names = [name, self._across] if self._across else [name]
         self._known = _Counts(query, self._names)
@@ -109,16 +112,18 @@ class Tally:
         few = {*find_columns_with_few_values(query), self._across} - {self._name}
         return {
             "hidden": panels.kept_pairs(query, [TALLY, ACROSS]),
-            "rows": [(name, one.condition_label, name == self._name) for name, one in query.offered.items()],
+            "rows": [(name, column.condition_label, name == self._name) for name, column in query.offered.items()],
             "columns": [
-                (name, one.condition_label, name == self._across) for name, one in query.offered.items() if name in few
+                (name, column.condition_label, name == self._across)
+                for name, column in query.offered.items()
+                if name in few
             ],
         }
 
     def for_export(self) -> ExportedTally:
         """Return the tally as an exported file states it."""
         rows = [
-            [row.label, *(FigureText("" if one.count is None else f"{one.count:,}") for one in figures)]
+            [row.label, *(FigureText("" if figure.count is None else f"{figure.count:,}") for figure in figures)]
             for row, figures in self.rows
         ]
         table = Table(self.title, [self.corner, *(column.label for column in self.columns)], rows)
@@ -129,13 +134,14 @@ class Tally:
         return f"{facet.column.condition_label}{'の年度' if facet.kind is ColumnKind.DATE else ''}"
 
     def _group(self, name: str, most: int) -> list[Heading]:
-        facet, condition = self._query.facet(name), self._query.conditions.get(name)
+        facet = self._query.facet(name)
+        condition = self._query.conditions.get(name)
         counts = self._known.by(name) + (self._unknown.by(name) if self._unknown else Counter())
         tokens = panels.rank_tokens(facet, counts)
         if facet.column.is_multiple:
             most = len(tokens)  # a row may be under several of the rest, so they have no sum
             if condition and condition.tokens:  # no URL selects the rows that have both a chosen and another value
-                tokens = [one for one in tokens if one in (*condition.tokens, EMPTY, *facet.unknown_tokens)]
+                tokens = [token for token in tokens if token in (*condition.tokens, EMPTY, *facet.unknown_tokens)]
         headings = [Heading(facet.label(token), {name: [token]}) for token in _arrange(facet, tokens[:most])]
         rest = tokens[most:]
         return [*headings, Heading(f"ほか{len(rest):,}種類", {name: rest})] if rest else headings
@@ -154,7 +160,8 @@ class _Counts:
     """The counts of a query's rows by one or two columns, with their subtotals and the URLs of their rows."""
 
     def __init__(self, query: ListQuery, names: Sequence[str]) -> None:
-        self._query, self._names = query, tuple(names)
+        self._query = query
+        self._names = tuple(names)
         self._groups = {self._names: query.groups(*names)}
 
     def by(self, name: str) -> Counter[str]:
@@ -171,7 +178,8 @@ class _Counts:
         """Return the URL of the list of the selected rows, or "" for a group of many values."""
         if any(len(tokens) > 1 for tokens in selection.values()):
             return ""
-        without, added = [TALLY, ACROSS], []
+        without = [TALLY, ACROSS]
+        added = []
         for name, (token,) in selection.items():
             values, *_, empty = parameter_names_of(name)
             # A group keeps the search words and the range, since a fiscal year may lie only partly in the range. The
@@ -224,7 +232,7 @@ def _has_few_values(query: ListQuery, name: str) -> bool | None:
 
 def choose_first_column(query: ListQuery) -> str:
     """Return the name of the column by which 集計 counts until the user chooses one. It needs no query."""
-    listed = [name for name, one in query.offered.items() if one.kind is ColumnKind.CHOICE or one.choices]
+    listed = [name for name, column in query.offered.items() if column.kind is ColumnKind.CHOICE or column.choices]
     return "部" if "部" in query.offered else next(iter(listed or query.offered))
 
 
@@ -234,4 +242,4 @@ def _arrange(facet: Facet, ranked: Sequence[str]) -> list[str]:
     is_numeric = facet.kind in (*DAYS, ColumnKind.NUMBER)
     filled = [token for token in ranked if token != EMPTY]
     filled.sort(key=lambda token: int(token) if is_numeric else places.get(token, len(places)))
-    return filled + [EMPTY] * (EMPTY in ranked)
+    return [*filled, EMPTY] if EMPTY in ranked else filled

@@ -54,7 +54,7 @@ class UnionQuery(ListQuery):
         return replace(self.rows, parts=parts)
 
     def _bind(self, part: str, conditions: Mapping[str, Condition]) -> list[Condition]:
-        return [replace(one, facet=self._facet_in(part, name)) for name, one in conditions.items()]
+        return [replace(condition, facet=self._facet_in(part, name)) for name, condition in conditions.items()]
 
     def sort(self, rows: Union) -> Union:
         if not self.sorted_by:

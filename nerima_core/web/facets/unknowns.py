@@ -10,7 +10,7 @@ from nerima_core.web.facets.queries import UNKNOWN, ListQuery
 
 def find_open_conditions(query: ListQuery) -> dict[str, Condition]:
     """Return the conditions that a row with an unknown answer fails today, but might meet once it is answered."""
-    return {name: one for name, one in query.conditions.items() if _excludes_unknown(one)}
+    return {name: condition for name, condition in query.conditions.items() if _excludes_unknown(condition)}
 
 
 def query_unknown_rows(query: ListQuery) -> ListQuery | None:
@@ -24,7 +24,9 @@ def query_unknown_rows(query: ListQuery) -> ListQuery | None:
     if not conditions or (len(conditions) > 1 and query.any_unknown):
         return None
     added = [
-        panels.parameter_for(one.facet, token) for one in conditions.values() for token in one.facet.unknown_tokens
+        panels.parameter_for(condition.facet, token)
+        for condition in conditions.values()
+        for token in condition.facet.unknown_tokens
     ]
     if len(conditions) == 1:
         url = panels.url(query, parameter_names_of(*conditions), added)
@@ -36,4 +38,4 @@ def query_unknown_rows(query: ListQuery) -> ListQuery | None:
 def _excludes_unknown(condition: Condition) -> bool:
     tokens = condition.facet.unknown_tokens
     accepted = {*condition.tokens, *condition.blanks}
-    return bool(tokens) and not any(one in accepted or (one != EMPTY and FILLED in accepted) for one in tokens)
+    return bool(tokens) and not any(token in accepted or (token != EMPTY and FILLED in accepted) for token in tokens)

@@ -13,6 +13,7 @@ COMPUTED = {
     "records.OutsourcingVersion.period_to": "ending",
     "records.ProvisionVersion.period_to": "ending",
     "records.RenewalLine.last_day": "renewals",
+    "records.RenewalSheetLine.last_day": "ending",
     "records.SurveyRow.ended_on": "misfits",
     "registry.ActivityVersion.abolished_on": "misfits",
     "safeguards.Course.due_on": "safeguards",
@@ -41,6 +42,7 @@ _BOUNDS = """
     records.OutOfPurposeUseVersion.period_began records.OutsourcingVersion.period_began
     records.ProvisionVersion.period_began
     records.ProvisionVersion.period_from records.RenewalLine.starts_on records.RenewalLine.ends_on
+    records.RenewalSheetLine.starts_on records.RenewalSheetLine.ends_on
     records.SurveyRow.starts_on registry.ActivityVersion.started_on safeguards.LogReview.first_day
     safeguards.LogReview.last_day safeguards.SafeguardPlan.logs_from registry.ActivityVersion.starts_on
     file_register.PersonalFileVersion.starts_on

@@ -40,7 +40,7 @@ VERSION_CHECKED_PARTS: dict[str, tuple[str, ...]] = {
     **dict.fromkeys(["withdraw_proposal", "reopen_proposal", "undo_withdrawal"], _PROPOSAL),
     **dict.fromkeys(["undo_acceptance", "undo_decision", "undo_fulfilment"], _PROPOSAL),
     **dict.fromkeys(["confirm_provision", "object_to_provision", "confirm_data_categories"], ()),
-    "approve_renewal": ("records.RenewalLine.batch",),
+    "approve_renewal": ("records.RenewalLine.batch", "records.RenewalSheetLine.batch"),
     "convene_meeting": _MEETING,
     **dict.fromkeys(["consult_on_point", "edit_party_agent"], ()),
     "distribute_papers": (*_MEETING[:2], "councils.MeetingPaper.meeting"),

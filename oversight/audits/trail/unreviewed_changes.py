@@ -61,7 +61,8 @@ def without_second_person(since: date, until: date) -> dict[str, list[IndexedCha
         ),
     }
     # Skip these models, because the step of a proposal or yearly renewal that writes them is listed itself.
-    parts = [*(model._meta.label_lower for model in _SHEETS), "records.renewalline", "records.periodend"]
+    parts = [model._meta.label_lower for model in _SHEETS]
+    parts += ["records.renewalline", "records.renewalsheetline", "records.periodend"]
     return _by_kind(since, until, kinds, BY_PERSON & ~Q(register__in=parts))
 
 

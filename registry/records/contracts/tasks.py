@@ -19,6 +19,7 @@ from registry.records import models
 from registry.records.contracts import yearly_contracts
 from registry.records.contracts.inspections import Inspection, next_inspections
 from registry.records.models.renewals import BatchStatus, RenewalChoice, table_url
+from registry.records.register import yearly_sheets
 from registry.records.sheets.kinds import OUTSOURCING
 
 
@@ -117,7 +118,8 @@ class EmptyRenewals(TaskSource):
     arose = last_written(models.RenewalBatch)
 
     def read(self, rows: QuerySet) -> list[models.RenewalBatch]:
-        return [batch for batch in super().read(rows) if not yearly_contracts.contracts_of(batch.department, self.day)]
+        due_in = (yearly_contracts.contracts_of, yearly_sheets.sheets_of)
+        return [batch for batch in super().read(rows) if not any(due(batch.department, self.day) for due in due_in)]
 
 
 @register

@@ -28,10 +28,12 @@ from registry.records.models import (
     Renewal,
     RenewalBatch,
     RenewalLine,
+    RenewalSheetLine,
 )
 from registry.records.models.endings import activity_abolished_by
 from registry.records.models.record_versions import end_in_effect
 from registry.records.models.renewals import (
+    AHEAD,
     OPEN,
     BatchStatus,
     RenewalChoice,
@@ -45,7 +47,6 @@ from registry.records.review.comparing import between
 from registry.records.sheets.kinds import OUTSOURCING, kind_of
 from registry.records.states import UNDECIDED, Status
 
-AHEAD = timedelta(days=120)  # so April's contracts are a task from December on
 _YEAR, _DAY = timedelta(days=365), timedelta(days=1)
 
 
@@ -297,7 +298,9 @@ def approval_in_batch(proposal: Proposal) -> list[Line]:
 
     The list is empty if no approved batch contains the proposal.
     """
-    batches = RenewalBatch.objects.filter(lines__proposal=proposal).select_related("approved_by")
+    is_in_it = Q(pk__in=RenewalLine.objects.filter(proposal=proposal).values("batch"))
+    is_in_it |= Q(pk__in=RenewalSheetLine.objects.filter(proposal=proposal).values("batch"))
+    batches = RenewalBatch.objects.filter(is_in_it).select_related("approved_by")
     batch = batches.first()
     if batch is None or batch.approved_by is None or batch.approved_on is None:
         return []

@@ -40,7 +40,8 @@ def _choices(kind: RecordKind, user: User) -> list[tuple[str, str]]:
 
 
 def _choice(record: RecordVersion, kind: RecordKind, today: date) -> tuple[str, str]:
-    url, name = reverse("revise_record", args=[kind, record.pk]), _name_of(record, kind)
+    url = reverse("revise_record", args=[kind, record.pk])
+    name = _name_of(record, kind)
     has_run_out = (record.valid_to or date.max) <= today
     return (f"{url}?continuing=1", f"{name}　満了した期間の延長") if has_run_out else (url, name)
 

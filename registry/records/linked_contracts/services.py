@@ -52,8 +52,10 @@ def pair(contract: OutsourcingVersion, linkage: LinkageVersion, *, actor: Actor,
 def unpair_sheets(proposal: Proposal, actor: Actor, action: str, reason: str, **kwargs: object) -> None:
     """Undo the pairing that the proposal's acceptance made. Receives the `acceptance_undone` signal."""
     submitted = proposal.history.filter(status=Status.SUBMITTED).exclude(action=action).order_by("-history_id").first()
+    if submitted is None:  # it was filed and accepted in one step
+        return
     paired = Linkage.objects.filter(versions__proposal=proposal, contract__versions__proposal=proposal).distinct()
-    for identity in paired if submitted else ():
+    for identity in paired:
         contract = identity.contract_id
         writes = Linkage.history.filter(action="accept_proposal", history_date__gte=submitted.history_date)
         if writes.filter(id=identity.pk, contract=contract).exists():

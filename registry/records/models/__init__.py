@@ -27,7 +27,7 @@ from registry.records.models.partners import Partner
 from registry.records.models.proposals import Proposal
 from registry.records.models.provisions import Provision, ProvisionVersion
 from registry.records.models.record_versions import RecordVersion
-from registry.records.models.renewals import RenewalBatch, RenewalLine
+from registry.records.models.renewals import RenewalBatch, RenewalLine, RenewalSheetLine
 from registry.records.models.retention import RetentionPeriod
 from registry.records.models.supervision import SUPERVISION_KINDS, SupervisionEntry, SupervisionFile
 from registry.records.models.surveys import SheetStatus, Survey, SurveyPolicy, SurveyRow, SurveySheet, SurveyStatus
@@ -72,6 +72,7 @@ __all__ = [
     "Renewal",
     "RenewalBatch",
     "RenewalLine",
+    "RenewalSheetLine",
     "RetentionPeriod",
     "ReviewComment",
     "SheetStatus",

@@ -2,6 +2,9 @@
 as one batch.
 """
 
+from datetime import timedelta
+from typing import cast
+
 from django.db import models
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.urls import reverse
@@ -13,10 +16,14 @@ from nerima_core.history.locking import CountedSaves
 from nerima_core.history.models import TrackedModel
 from nerima_core.organization.models import Department, User
 from nerima_core.organization.scoping import DepartmentScoped
+from registry.records.models.about import AboutRecord, exactly_one
 from registry.records.models.linkages import LinkageVersion
 from registry.records.models.outsourcings import OutsourcingVersion
 from registry.records.models.proposals import Proposal, ShownState
+from registry.records.models.record_versions import RecordVersion
 from registry.records.states import Status
+
+AHEAD = timedelta(days=120)  # so April's contracts are a task from December on
 
 
 class BatchStatus(models.TextChoices):
@@ -38,6 +45,10 @@ class RenewalChoice(models.TextChoices):
     RENEW = "renew", "そのまま更新"
     CHANGE = "change", "変更"
     END = "end", "終了"
+
+
+# A use or a provision that changes is extended from its own page.
+SHEET_CHOICES = [(choice.value, choice.label) for choice in RenewalChoice if choice != RenewalChoice.CHANGE]
 
 
 class RenewalBatch(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
@@ -130,6 +141,34 @@ class RenewalLine(TrackedModel):
         return self.choice == RenewalChoice.END or self.linkage.last_day == self.last_day
 
 
+class RenewalSheetLine(AboutRecord, TrackedModel):
+    """One yearly out-of-purpose use (目的外利用) or provision (外部提供) in a department's yearly renewal.
+
+    With a blank `choice`, it is left out of the renewal.
+    """
+
+    batch = models.ForeignKey(RenewalBatch, models.PROTECT, related_name="sheet_lines", verbose_name="年度更新")
+    last_day = models.DateField("現在の期間の末日")
+    choice = models.CharField("扱い", max_length=8, choices=SHEET_CHOICES, blank=True)
+    starts_on = models.DateField("新しい初日", null=True, blank=True)
+    ends_on = models.DateField("新しい末日", null=True, blank=True)
+    # The change that the approval filed. Null for a record that simply expires.
+    proposal = models.ForeignKey(Proposal, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="案件")
+    exclusion = models.CharField("対象外の理由", max_length=200, blank=True)
+
+    class Meta:
+        verbose_name = "年度更新の目的外利用・外部提供"
+        verbose_name_plural = "年度更新の目的外利用・外部提供"
+        constraints = [models.CheckConstraint(name="renewalsheetline_of_one_record", condition=exactly_one())]
+
+    def __str__(self) -> str:
+        return self.sheet.shown_title
+
+    @property
+    def sheet(self) -> RecordVersion:
+        return cast(RecordVersion, self.record)
+
+
 def lines_with_batch_drafts() -> QuerySet[RenewalLine]:
     """Return the contract lines of unfinished yearly renewals (年度更新) that have a draft proposal.
 
@@ -145,8 +184,8 @@ def is_held() -> Q:
     return Q(proposal__in=lines_with_batch_drafts().values("proposal"))
 
 
-def has_change_or_end(model: type[OutsourcingVersion | LinkageVersion]) -> Exists:
-    """Return a filter for contract or system linkage versions that already have a change or an end filed.
+def has_change_or_end(model: type[RecordVersion]) -> Exists:
+    """Return a filter for record versions that already have a change or an end filed.
 
     One that is only drafted within an unfinished yearly renewal (年度更新) does not count, nor does a cancelled,
     withdrawn or rejected one.

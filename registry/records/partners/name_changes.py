@@ -122,7 +122,7 @@ def sync_partner_change(change: RecordVersion, write: WriteContext) -> None:
         event["since"] = day
         names = partner.former_names
         partner.former_names = [row | {"until": day} if row["name"] == event["old_name"] else row for row in names]
-    elif update := next((one for one in entry_updates_of(partner, event) if one.chosen), None):
+    elif update := next((row for row in entry_updates_of(partner, event) if row.chosen), None):
         raise UndoBlocked(
             localize(
                 f"この変更をもとに、「{update}」（{len(update.chosen):,}件）が登録されています。"

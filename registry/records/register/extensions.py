@@ -18,10 +18,10 @@ def extensible_version(versions: Sequence[RecordVersion]) -> RecordVersion | Non
 
     None can after an end (終了) or a withdrawn consent, or while another version is being filed. Makes no query.
     """
-    accepted = [one for one in versions if one.valid_from and not one.is_superseded]
-    last = max(accepted, key=lambda one: one.valid_from or date.min, default=None)
-    is_ended = any(one.is_end and one.has_effect and not one.is_called_off for one in versions)
-    is_busy = any(one.status in UNDECIDED and not one.has_effect for one in versions)
+    accepted = [version for version in versions if version.valid_from and not version.is_superseded]
+    last = max(accepted, key=lambda version: version.valid_from or date.min, default=None)
+    is_ended = any(version.is_end and version.has_effect and not version.is_called_off for version in versions)
+    is_busy = any(version.status in UNDECIDED and not version.has_effect for version in versions)
     if last is None or is_ended or is_busy or last.consent_ends_on or extension_day(last) is None:
         return None
     return last

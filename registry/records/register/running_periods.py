@@ -42,7 +42,8 @@ def follow_corrected_day(change: RecordVersion, saved: RecordVersion) -> None:
     for name in ("period_from", "continues_from"):
         if applied_on and was_applied_on and getattr(change, name) == getattr(saved, name) == was_applied_on:
             setattr(change, name, applied_on)
-    first, last = change.period_from, cast(WithPeriod, change.replaces).period_to
+    first = change.period_from
+    last = cast(WithPeriod, change.replaces).period_to
     lacks_last_day = not (change.period_to or saved.period_to or change.continues_from)
     if lacks_last_day and first and last and first != saved.period_from and first.start <= last.end:
         change.period_to = last

@@ -16,6 +16,7 @@ from registry.records.contracts import yearly_contracts
 from registry.records.contracts.tasks import ContractsToRenew
 from registry.records.models import RecordVersion
 from registry.records.models.renewals import table_url
+from registry.records.register import yearly_sheets
 from registry.records.register.services.endings import ending, reminder_days
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING, RecordKind
 from registry.records.states import UNDECIDED
@@ -103,7 +104,10 @@ class Endings(TaskSource):
         about = f"{self.kind.short}　{getattr(row, 'partner_name', '')}".strip()
         detail = f"{about}　{format_date(cast(date, row.last_day))}まで　{question}{department}"
         step_url = reverse("answer_ending", args=[self.kind, row.pk]) if asks else ""
-        return self.line(row, detail=detail, state=(row.status, row.get_status_display()), step_url=step_url)
+        task = self.line(row, detail=detail, state=(row.status, row.get_status_display()), step_url=step_url)
+        if asks and yearly_sheets.is_offered(row, self.day) and features.is_on("renew_contracts"):
+            return replace(task, verb="年度更新を入力する", button="入力", step_url=table_url(row.owner))
+        return task
 
     def calendar_items(self) -> QuerySet:
         return self.read(self.permitted(ending(self.kind, self.day, AHEAD), self.actions))

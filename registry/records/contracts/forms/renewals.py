@@ -7,13 +7,12 @@ from typing import Any, NamedTuple
 from django import forms
 from django.forms.boundfield import BoundField
 
-from nerima_core.common.formfields import WholeDateField
 from nerima_core.common.forms import ProjectForm
 from nerima_core.common.text import parse_pk
-from nerima_core.common.values.dates import Around, DateDirection
-from nerima_core.common.wareki import PartialDate, format_date
+from nerima_core.common.wareki import format_date
 from nerima_core.history.fact_snapshots import ChangedFact
 from nerima_core.web.forms import textarea_field
+from registry.records.contracts.forms.yearly_sheets import DayNear, SheetRows
 from registry.records.contracts.services.renewals import INPUT_FIELDS, RenewalInput, field_key
 from registry.records.contracts.yearly_contracts import (
     Contract,
@@ -25,8 +24,9 @@ from registry.records.contracts.yearly_contracts import (
 )
 from registry.records.importing.services.completion import missing_fields
 from registry.records.linked_contracts.renewals import linkages_of
-from registry.records.models import LinkageVersion, OutsourcingVersion, RenewalBatch, RenewalLine
+from registry.records.models import LinkageVersion, OutsourcingVersion, RecordVersion, RenewalBatch, RenewalLine
 from registry.records.models.renewals import RenewalChoice
+from registry.records.register.yearly_sheets import next_period
 
 _LINKAGE = "linkage"
 
@@ -48,20 +48,6 @@ class RenewalRow(NamedTuple):
     successor: OutsourcingVersion | None
 
 
-class _DayNear(WholeDateField):
-    """A date field that reads a date without a year (「3/31」) as the one nearest to `expected`.
-
-    `expected` may be more than a year from today.
-    """
-
-    def __init__(self, expected: date) -> None:
-        super().__init__()
-        self.expected = expected
-
-    def parse(self, text: str, around: Around) -> PartialDate:
-        return super().parse(text, Around(self.expected, DateDirection.EITHER))
-
-
 class RenewalForm(ProjectForm):
     """The yearly renewal table, with one row of fields per contract.
 
@@ -73,7 +59,13 @@ class RenewalForm(ProjectForm):
     renews_rest = forms.BooleanField(label="未選択の契約は、すべて「そのまま更新」とする", required=False)
 
     def __init__(
-        self, *args: Any, contracts: Sequence[Contract], batch: RenewalBatch | None, today: date, **kwargs: Any
+        self,
+        *args: Any,
+        contracts: Sequence[Contract],
+        batch: RenewalBatch | None,
+        today: date,
+        yearly_sheets: Sequence[RecordVersion] = (),
+        **kwargs: Any,
     ) -> None:
         super().__init__(*args, **kwargs)
         self.contracts = contracts
@@ -87,17 +79,19 @@ class RenewalForm(ProjectForm):
         self.starts: dict[OutsourcingVersion, date] = {}
         for number, contract in enumerate(contracts, start=1):
             self._add_row(number, contract, saved.get(contract.record.pk))
+        self.sheet_rows = SheetRows(self, yearly_sheets, batch, len(contracts) + 1)
         self.changes = coming_changes(self.starts, today)
         self.changes |= {line.record_id: entered_changes(line) for line in lines if line.draft}
         sheets = [*(one.record for one in contracts), *(line.draft for line in lines if line.draft)]
         self.fields["facts"].initial = digest([self.changes, [sheet.lock for sheet in sheets], sorted(self.linkages)])
-        if any(one.next_period[0] < today for one in contracts):
+        periods = [*(contract.next_period for contract in contracts), *map(next_period, yearly_sheets)]
+        if any(first < today for first, _ in periods):
             self.fields["late_reason"] = textarea_field(
                 "事後届出の理由",
                 rows=2,
                 required=False,
                 initial=batch.late_reason if batch else "",
-                help_text="新しい契約期間が既に始まっている契約は、事後届出になります。その事情を入力します。",
+                help_text="新しい期間が既に始まっているものは、事後届出になります。その事情を入力します。",
             )
         if self.is_bound:
             self._compare_rows()
@@ -110,8 +104,8 @@ class RenewalForm(ProjectForm):
         row: dict[str, forms.Field] = {
             "choice": forms.ChoiceField(choices=RenewalChoice.choices),
             "contract_number": forms.CharField(max_length=100),
-            "starts_on": _DayNear(contract.next_period[0]),
-            "ends_on": _DayNear(contract.next_period[1]),
+            "starts_on": DayNear(contract.next_period[0]),
+            "ends_on": DayNear(contract.next_period[1]),
             "note": forms.CharField(max_length=200),
         }
         for name, field in row.items():
@@ -201,7 +195,8 @@ class RenewalForm(ProjectForm):
             elif given["renews_rest"] and not typed["choice"]:
                 typed["choice"] = RenewalChoice.RENEW
             marks[pk] = RenewalInput(**typed, with_linkage=given.get(field_key(_LINKAGE, pk), False))
-        return {"marks": marks, "lock": given["lock"], "late_reason": given.get("late_reason", "")}
+        rest = {"lock": given["lock"], "late_reason": given.get("late_reason", "")}
+        return {"marks": marks, "sheet_marks": self.sheet_rows.marks(), **rest}
 
 
 def _keys(records: Iterable[int]) -> Iterator[str]:

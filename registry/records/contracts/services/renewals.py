@@ -27,13 +27,23 @@ from nerima_core.organization.paper_approvals import PaperApproval
 from nerima_core.organization.services import one_at_a_time
 from registry.activities.models import Activity
 from registry.records.contracts import yearly_contracts
-from registry.records.contracts.services import renewal_drafts, renewal_effects
+from registry.records.contracts.services import renewal_drafts, renewal_effects, sheet_renewals
+from registry.records.contracts.services.sheet_renewals import SheetInput
 from registry.records.contracts.yearly_contracts import Contract
 from registry.records.linked_contracts.renewals import linkages_of
 from registry.records.linked_contracts.services import pair
-from registry.records.models import LinkageVersion, OutsourcingVersion, Proposal, RenewalBatch, RenewalLine
+from registry.records.models import (
+    LinkageVersion,
+    OutsourcingVersion,
+    Proposal,
+    RecordVersion,
+    RenewalBatch,
+    RenewalLine,
+    RenewalSheetLine,
+)
 from registry.records.models.renewals import BatchStatus, RenewalChoice
 from registry.records.proposals.services.notifications import notify
+from registry.records.register import yearly_sheets
 from registry.records.review.services.completeness import require_complete
 from registry.records.review.services.contradictions import contradictions
 from registry.records.sheets.kinds import kind_of
@@ -55,24 +65,36 @@ class RenewalInput:
 
 @transaction.atomic
 def renew_contracts(
-    department: Department, *, marks: Mapping[int, RenewalInput], lock: int, actor: User, late_reason: str = ""
+    department: Department,
+    *,
+    marks: Mapping[int, RenewalInput],
+    lock: int,
+    actor: User,
+    late_reason: str = "",
+    sheet_marks: Mapping[RecordVersion, SheetInput] | None = None,
 ) -> RenewalBatch:
     """Save the choice to renew, change or end each contract in the department's draft of the yearly renewal.
 
-    `marks` has the input, keyed by record pk. Raises DomainError, StaleEdit.
+    `marks` has the input, keyed by record pk, and `sheet_marks` that for yearly uses and provisions.
+    Raises DomainError, StaleEdit.
     """
     rules.require(actor, "renew_contracts", department)
     one_at_a_time(department)
     today = timezone.localdate()
     contracts = {one.record.pk: one for one in yearly_contracts.contracts_of(department, today)}
-    if not marks or not set(marks) <= set(contracts):
-        raise DomainError("年度更新の対象でない契約があります。表を確認して、もう一度操作してください。")
+    sheet_marks = sheet_marks or {}
+    sheets = yearly_sheets.sheets_of(department, today) if sheet_marks else []
+    if not (marks or sheet_marks) or not (set(marks) <= set(contracts) and set(sheet_marks) <= set(sheets)):
+        raise DomainError("年度更新の対象でない契約や記録票があります。表を確認して、もう一度操作してください。")
     batch = _draft_of(department, lock, today)
-    years = Counter(fiscal_year.of(contracts[pk].next_period[0]) for pk in marks if marks[pk].choice)
+    starts = [contracts[pk].next_period[0] for pk in marks if marks[pk].choice]
+    starts += [yearly_sheets.next_period(sheet)[0] for sheet in sheet_marks if sheet_marks[sheet].choice]
+    years = Counter(map(fiscal_year.of, starts))
     batch.fiscal_year = years.most_common(1)[0][0] if years else fiscal_year.of(today + yearly_contracts.AHEAD)
     batch.written_by, batch.late_reason = actor, late_reason
     batch.store_as(actor, action="renew_contracts")
     _write_lines(batch, marks, contracts, actor)
+    sheet_renewals.write_lines(batch, sheet_marks, actor)
     return batch
 
 
@@ -169,12 +191,16 @@ def _approve(
     lock_rows(Activity.objects.filter(pk__in=records.values("activity")))
     lock_rows(records)
     lock_rows(LinkageVersion.objects.filter(pk__in=batch.lines.values("linkage")))
+    for kind in yearly_sheets.YEARLY_KINDS:
+        lock_rows(kind.model.objects.filter(pk__in=batch.sheet_lines.values(str(kind.model._meta.model_name))))
+    sheet_lines = yearly_sheets.marked_lines(batch)
+    yearly_sheets.set_exclusions(sheet_lines, department, today)
     lines = yearly_contracts.marked_lines(batch)
     yearly_contracts.set_exclusions(lines, department, today)
     if version not in (None, yearly_contracts.batch_version_token(batch, lines)):
         raise DomainError("この画面を開いた後に、内容が変わりました。最新の内容を確認して、もう一度承認してください。")
     standing = [line for line in lines if not line.exclusion]
-    if not standing:
+    if not standing and all(line.exclusion for line in sheet_lines):
         raise DomainError("承認できる契約がありません。差戻しまたは取下げを行ってください。")
     note = paper_approvals.paper_approval_reason(actor, action, batch, on_paper)
     batch.status, batch.approved_by, batch.approved_on, batch.return_reason = BatchStatus.APPROVED, actor, today, ""
@@ -183,7 +209,8 @@ def _approve(
             line.proposal = None  # detach its draft, which continues as an ordinary proposal
     renewal_effects.RenewalEffects(batch, department, actor, action).apply(standing)
     bulk.save_all_as(lines, actor, action=action)
-    words = f"{department.name}の「{batch}」が承認されました（{summary(lines)}）。"
+    sheet_renewals.apply(sheet_lines, department, actor, action)
+    words = f"{department.name}の「{batch}」が承認されました（{summary([*lines, *sheet_lines])}）。"
     notify([department], words, batch.get_absolute_url(), actor=actor, office=True)
     return _save(batch, action, actor, note)
 
@@ -224,6 +251,7 @@ def undo_renewal(batch: RenewalBatch, *, reason: str, actor: User) -> RenewalBat
     lines = yearly_contracts.marked_lines(batch)
     renewal_effects.undo(lines, reason=reason, actor=actor)
     bulk.save_all_as(lines, actor, action="undo_renewal", reason=reason)
+    sheet_renewals.undo(yearly_sheets.marked_lines(batch), reason=reason, actor=actor)
     batch.status, batch.approved_by, batch.approved_on = BatchStatus.DRAFT, None, None
     words = f"{department.name}の「{batch}」の承認が取り消されました。理由：{reason}"
     notify([department], words, batch.get_absolute_url(), actor=actor, office=True)
@@ -247,7 +275,7 @@ def undo_renewal_line(batch: RenewalBatch, *, line: int, reason: str, actor: Use
     return _save(batch, "undo_renewal", actor, reason)
 
 
-def summary(lines: Sequence[RenewalLine]) -> str:
+def summary(lines: Sequence[RenewalLine | RenewalSheetLine]) -> str:
     """Return the number of lines for each choice as text, such as 「そのまま更新38件、変更1件、対象外1件」."""
     counts = Counter("対象外" if line.exclusion else line.get_choice_display() for line in lines)
     return "、".join(f"{words}{counts[words]}件" for words in [*RenewalChoice.labels, "対象外"] if counts[words])
@@ -258,9 +286,10 @@ def field_key(name: str, record: int) -> str:
     return f"{name}_{record}"
 
 
-def _require_complete(batch: RenewalBatch) -> list[RenewalLine]:
+def _require_complete(batch: RenewalBatch) -> list[RenewalLine | RenewalSheetLine]:
     lines = yearly_contracts.marked_lines(batch)
-    if not lines:
+    sheet_lines = yearly_sheets.marked_lines(batch)
+    if not (lines or sheet_lines):
         raise DomainError("扱いを選択した契約がありません。更新する契約の「扱い」を選択してください。")
     proposal = Proposal(department=batch.department)
     faults = {field_key(name, line.record_id): words for line in lines for name, words in _line_errors(line)}
@@ -270,9 +299,10 @@ def _require_complete(batch: RenewalBatch) -> list[RenewalLine]:
             sheet.over_outsourcing = None  # the approval renews that outsourcing first
         if problems := contradictions(sheet):
             faults[field_key("choice", line.record_id)] = f"{kind_of(sheet).label}：{''.join(problems)}"
+    faults.update(sheet_renewals.line_errors(sheet_lines, batch.department))
     if faults:
         raise ValidationError(faults)
-    return lines
+    return [*lines, *sheet_lines]
 
 
 def _line_errors(line: RenewalLine) -> Iterator[tuple[str, str]]:

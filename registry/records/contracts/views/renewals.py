@@ -27,11 +27,14 @@ from registry.records.contracts.services import renewals
 from registry.records.contracts.services.renewal_effects import renewed_by
 from registry.records.contracts.yearly_contracts import Contract
 from registry.records.filings.views.base import filing_url
-from registry.records.models import OutsourcingVersion, RenewalBatch, RenewalLine
+from registry.records.models import OutsourcingVersion, RecordVersion, RenewalBatch, RenewalLine, RenewalSheetLine
 from registry.records.models.renewals import OPEN, BatchStatus, RenewalChoice, table_url
+from registry.records.register import yearly_sheets
+from registry.records.sheets.kinds import kind_of
 
 BATCHES = RenewalBatch.objects.select_related("department__parent", "written_by", "approved_by")
 MAX_ROWS = 900  # rows of five fields each, within DATA_UPLOAD_MAX_NUMBER_FIELDS
+MAX_SHEET_ROWS = 100  # of three fields each; the rest follows after the approval
 EARLIER_BATCHES_SHOWN = 10
 _STEPS = ("request_renewal", "submit_renewal", "approve_renewal", "return_renewal", "withdraw_renewal", "undo_renewal")
 
@@ -43,7 +46,7 @@ class RenewContractsView(ServiceFormView):
     """
 
     form_class = RenewalForm
-    form_takes = {"contracts": "shown", "batch": "batch", "today": "today"}
+    form_takes = {"contracts": "shown", "batch": "batch", "today": "today", "yearly_sheets": "sheets"}
     service = renewals.renew_contracts
     template_name = "records/renew_contracts.html"
     heading = "年度更新"
@@ -72,6 +75,10 @@ class RenewContractsView(ServiceFormView):
     @cached_property
     def contracts(self) -> list[Contract]:
         return yearly_contracts.contracts_of(self.object, self.today)
+
+    @cached_property
+    def sheets(self) -> list[RecordVersion]:
+        return yearly_sheets.sheets_of(self.object, self.today)[:MAX_SHEET_ROWS]
 
     @property
     def shown(self) -> list[Contract]:
@@ -121,6 +128,7 @@ class RenewContractsView(ServiceFormView):
         return {
             "batch": self.batch,
             "rows": list(form.rows()),
+            "sheet_rows": list(form.sheet_rows),
             "under_way": yearly_contracts.under_way(self.object, self.today),
             "left": len(self.contracts) - len(self.shown),
             "days": yearly_contracts.AHEAD.days,
@@ -134,15 +142,21 @@ def view_renewalbatch(request: HttpRequest, pk: int) -> HttpResponse:
     user: Any = request.user
     batch: Any = rules.find(BATCHES, user, "view_renewalbatch", pk=pk)
     lines, today = yearly_contracts.marked_lines(batch), timezone.localdate()
+    sheet_lines = yearly_sheets.marked_lines(batch)
     if batch.status in OPEN:
-        yearly_contracts.set_exclusions(lines, heir_for(user, batch.department, today), today)
+        department = heir_for(user, batch.department, today)
+        yearly_contracts.set_exclusions(lines, department, today)
+        yearly_sheets.set_exclusions(sheet_lines, department, today)
     coming = yearly_contracts.changes_of(lines, today) if batch.status in OPEN else {}
-    starts = [line.starts_on for line in lines if line.choice == "renew" and not line.exclusion and line.starts_on]
+    all_lines: list[RenewalLine | RenewalSheetLine] = [*lines, *sheet_lines]
+    renewed = (line for line in all_lines if line.choice == "renew" and not line.exclusion)
+    starts = [line.starts_on for line in renewed if line.starts_on]
     outcomes = yearly_contracts.ineffective_line_reasons(lines)
     context = {
         "batch": batch,
         "lines": lines,
         "rows": [(line, coming.get(line.record_id), outcomes.get(line.pk)) for line in lines],
+        "sheet_lines": [(line, kind_of(line.sheet), yearly_sheets.other_party(line.sheet)) for line in sheet_lines],
         "summary": renewals.summary(lines) + (f"（全体のうち{len(outcomes)}件は効力なし）" if outcomes else ""),
         "version": yearly_contracts.batch_version_token(batch, lines, coming),
         "is_late": any(day < (batch.approved_on or today) for day in starts),
@@ -171,7 +185,7 @@ class ApproveRenewalView(PaperApprovalMixin, ActionView):
         """
         sheets = [sheet for line in self.lines for sheet in (line.record, line.linkage) if sheet]
         drafts = [sheet for line in self.lines if line.draft for sheet in line.draft.proposal.records()]
-        return [self.object, *sheets, *drafts]
+        return [self.object, *sheets, *drafts, *(line.sheet for line in yearly_sheets.marked_lines(self.object))]
 
     def get_own_versions(self) -> dict[str, str]:
         return {"version": yearly_contracts.batch_version_token(self.object, self.lines)}
@@ -225,7 +239,8 @@ class UndoRenewalView(RemaindersMixin, RenewalStepView):
     submit_label = "承認の取消し"
     explanation = (
         "更新した記録票の効力は当初からなかったものとなり、年度更新は下書きに戻ります。"
-        "受理前の変更の案件は下書きに戻り、終了の案件は取り下げます。受理済みの案件がある場合は、取り消せません。"
+        "受理前の変更の案件は下書きに戻り、終了の案件と、目的外利用・外部提供の更新の案件は取り下げます。"
+        "受理済みの案件がある場合は、取り消せません。"
     )
     success_message = "承認を取り消しました。"
 
@@ -246,8 +261,9 @@ class UndoRenewalView(RemaindersMixin, RenewalStepView):
         """Return the rows that undoing a yearly renewal affects: the batch and the record versions that it renewed."""
         rows = self.object.lines.select_related("proposal", "record", "linkage")
         lines = [self.line] if self.line else rows
-        renewed = [line for line in lines if line.choice == RenewalChoice.RENEW and line.proposal]
-        records = renewed[0].proposal.records() if renewed else []
+        renewed = [line for line in lines if line.choice == RenewalChoice.RENEW]
+        proposals = {line.proposal for line in renewed if line.proposal}
+        records = [record for proposal in proposals for record in proposal.records()]
         return Scope([self.object, *(sheet for line in renewed for sheet in renewed_by(line, records))])
 
     def perform(self, form: Any) -> Any:

@@ -63,7 +63,9 @@ def follow_split(activity: int, heirs: Mapping[int, int], write: WriteContext, *
     batches = RenewalBatch.objects.filter(status__in=OPEN)
     for batch in batches.filter(department__in=heirs).exclude(department__valid_to=None).select_for_update(of=["self"]):
         marked = batch.lines.exclude(choice="")
-        if not (going := list(marked.filter(record__activity=activity))):
+        sheets = batch.sheet_lines.exclude(choice="")
+        is_its_sheet = Q(outofpurposeuseversion__activity=activity) | Q(provisionversion__activity=activity)
+        if not (going := [*marked.filter(record__activity=activity), *sheets.filter(is_its_sheet)]):
             continue
         same = {name: getattr(batch, name) for name in _KEPT} | {"department_id": heirs[batch.department_id]}
         own = batches.filter(**same).exclude(lines__record__activity=activity).first() or RenewalBatch(**same)
@@ -71,7 +73,7 @@ def follow_split(activity: int, heirs: Mapping[int, int], write: WriteContext, *
         for line in going:
             _save_if_changed(line, "batch_id", own.pk, write)
         batch.lock += 1
-        batch.status = batch.status if marked.exists() else BatchStatus.WITHDRAWN
+        batch.status = batch.status if marked.exists() or sheets.exists() else BatchStatus.WITHDRAWN
         batch.save_as(write.actor, action=write.action, reason=write.reason)
 
 

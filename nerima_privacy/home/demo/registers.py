@@ -15,6 +15,7 @@ from nerima_core.history.write_context import SYSTEM, Actor
 from nerima_core.organization.demo import SAMPLE
 from nerima_core.organization.models import Role
 from nerima_core.organization.municipality import organ_name
+from nerima_privacy.home.demo import record_answers
 from nerima_privacy.home.demo.scenario import ACTION, Scenario, placeholder_letter, stable_token
 from nerima_privacy.home.demo.timeline import Story, Turn
 from registry.activities.demo import ALL_FIELDS_NOTE, MARK
@@ -130,6 +131,7 @@ def _outsourcings(scenario: Scenario) -> Iterator[Values]:
             "protection": PROTECTION,
             "last_inspected_on": inspected_on if inspected_on >= start else None,
             **(data_category_values(activity) if place % 10 else {}),  # every tenth is left unconfirmed
+            **record_answers.contract_values(place, theme, pattern, activity, start),
             **(next(contracts, {}) if is_yearly else {}),
         }
 
@@ -159,14 +161,18 @@ def _yearly_contracts(scenario: Scenario) -> Iterator[Values]:
 
 
 def _linkages(scenario: Scenario) -> Iterator[Values]:
+    contracts = record_answers.system_contracts(scenario.today)
     for place, (theme, pattern, activity) in enumerate(
         _theme_pattern_combinations(scenario, scenario.data["linkages"])
     ):
+        contract = contracts.get((activity.activity_id, f"{MARK}{pattern['trade']}"))
         yield _common_values(activity, _start(scenario, place)) | {
             "purpose": f"{MARK}{theme}{pattern['purpose']}",
             "partner_name": f"{MARK}{pattern['trade']}{placeholder_letter(place % 3)}",
             "provided_items": activity.items,
             "received_items": activity.items,
+            **(data_category_values(activity) if place % 10 else {}),
+            **record_answers.linkage_values(place, theme, pattern, activity, contract),
         }
 
 
@@ -185,6 +191,7 @@ def _use(scenario: Scenario, item: Mapping[str, Any]) -> Values:
         "providing_business": _activity_reference(provider),
         "providing_department": provider.department,
         "confirmation": Confirmation.CONFIRMED,
+        "answers": record_answers.persons_answer(item["persons"]),
     }
 
 
@@ -193,6 +200,8 @@ def _provision(scenario: Scenario, item: Mapping[str, Any]) -> Values:
         "partner_name": f"{MARK}{item['to']}",
         "items": scenario.activity(item["business"]).items,
         "demanded_measures": f"{MARK}目的外の利用および第三者への提供の禁止",
+        "volume": f"約{item['persons']:,}人",
+        **data_category_values(scenario.activity(item["business"])),
     }
 
 

@@ -234,7 +234,7 @@ class AbolishActivityForm(AbolitionForm):
         if names:
             self.fields["keeps_files"] = forms.TypedChoiceField(
                 label=f"ファイル{''.join(f'「{name}」' for name in names)}は、廃止の後も保有しますか",
-                choices=[("False", "保有しない（ファイルも廃止する）"), ("True", "保存期間などのため、保有を続ける")],
+                choices=[("False", "保有しない"), ("True", "保存期間などのため、保有を続ける")],
                 coerce=lambda answer: answer == "True",
                 widget=forms.RadioSelect,
                 help_text="保有を続けるファイルは、登録と公表が続きます。保有をやめるときに、ファイルを廃止します。",

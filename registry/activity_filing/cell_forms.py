@@ -13,8 +13,9 @@ from registry.activity_filing.forms import ask, inclusion_field, narrow
 from registry.activity_filing.questions import QUESTIONS, kind_of, tab_of
 from registry.activity_filing.shared_answers import followers_of, sharing_note
 from registry.file_register.kinds import WithheldPart
+from registry.filing.item_lists import adds_items
 
-# The questions, by field name, that must be answered again whenever the recorded items change.
+# The questions, by field name, that are asked again when an edit of the recorded items may change their answers.
 CATEGORIES = {"has_sensitive": QUESTIONS["sensitive"], "has_my_number": QUESTIONS["my_number"]}
 
 
@@ -65,7 +66,10 @@ class CellEditor:
     def _ask_categories(self) -> list[Block]:
         blocks = []
         for name, question in CATEGORIES.items():
-            self.form.fields[name] = inclusion_field(question.label)
+            self.form.fields[name] = inclusion_field(question.label, required=False)
+            edit = "変更" if getattr(self.version, name) else "追加"
+            self.form.optional_notes = self.form.optional_notes | {name: f"項目を{edit}した場合は必須"}
+            self.form.needed -= {name}
             self.form.initial[name] = None
             blocks.append(Block(question, question.word(self.form[name]), [self.form[name]], []))
         return blocks
@@ -76,7 +80,19 @@ class CellEditor:
         return [version for version in self.offered if tab_of(version) in ticked]
 
     def is_valid(self) -> bool:
+        if self.form.is_bound and self.asks_items and "items" not in self.form.errors:
+            self._require_categories()
         return self.form.is_valid()
+
+    def _require_categories(self) -> None:
+        """Require an answer if an item was added, or if one was removed from a list that had such data."""
+        given = self.form.cleaned_data
+        before = self.version.items
+        is_changed = not is_same(given["items"], before)
+        for name in CATEGORIES:
+            is_asked = adds_items(before, given["items"]) or (is_changed and getattr(self.version, name))
+            if is_asked and name in given and given[name] is None:
+                self.form.add_error(name, f"変更後の項目が{CATEGORIES[name].label}を含むかどうかを選択してください。")
 
     def differences_from(self, version: Version) -> list[Difference]:
         return differing_fields(self.form, type(self.form)(instance=version))
@@ -84,9 +100,10 @@ class CellEditor:
     def changes(self) -> dict[str, object]:
         """Return the answers that differ from the stored values.
 
-        If the recorded items changed, the answers on sensitive and My Number data are always included.
+        If the recorded items changed, the given answers on sensitive and My Number data are always included.
         """
         values = _changed_values(self.form, self.version, self.blocks)
+        answered = [block for block in self.categories if self.form.cleaned_data[block.fields[0].name] is not None]
         if "items" in values:
-            return values | {name: self.form.cleaned_data[name] for name in CATEGORIES}
-        return values | _changed_values(self.form, self.version, self.categories)
+            return values | {block.fields[0].name: self.form.cleaned_data[block.fields[0].name] for block in answered}
+        return values | _changed_values(self.form, self.version, answered)

@@ -54,11 +54,13 @@ class RecipientsField(forms.CharField):
         return "" if text in _NOBODY else text
 
 
-def inclusion_field(label: str) -> forms.TypedChoiceField:
+def inclusion_field(label: str, *, required: bool = True) -> forms.TypedChoiceField:
     return forms.TypedChoiceField(
         label=label,
         choices=list(_INCLUSION.items()),
         coerce=lambda answer: answer == "True",
+        empty_value=None,
+        required=required,
         widget=forms.RadioSelect(CHIPS),
     )
 
@@ -147,8 +149,15 @@ def ask(
     form.initial.update(answers_of(version, added) if version.pk else {})
     form.needed = frozenset([*needed_field_names(version), *(added if is_new(version) else [])]).difference(known)
     for name in form.needed & form.fields.keys():
-        form.fields[name].required |= is_strict
+        _require(form.fields[name], is_strict)
     return [_block(form, version, one, in_rows) for one in asked]
+
+
+def _require(field: forms.Field, is_strict: bool) -> None:
+    """Prepare a field that the submission needs. A selected 未記入 would make it look answered, so that choice goes."""
+    field.required |= is_strict
+    if isinstance(field, forms.ChoiceField) and isinstance(field.widget, forms.RadioSelect):
+        field.choices = [(code, label) for code, label in field.widget.choices if code != ""]
 
 
 def _ask_yes_or_no(form: ProjectModelForm, version: Version, name: str, words: Sequence[str], is_strict: bool) -> None:

@@ -24,7 +24,7 @@ def test_a_clerk_sees_the_number_follows_a_link_to_the_field_and_the_warning_goe
     page = ward.window("koseki-tanto")
     page.goto(f"/proposals/{paper.proposal_id}/")
     expect(page.get_by_text("1件 要修正")).to_be_visible()
-    expect(page.get_by_text("7件 注意")).to_be_visible()
+    expect(page.get_by_text("件 注意")).to_have_count(0)
     page.get_by_role("link", name="点検結果").click()
     card(page, "K5").get_by_role("link", name="事業目的").click()
     field = page.locator("#id_text_purpose")
@@ -32,7 +32,7 @@ def test_a_clerk_sees_the_number_follows_a_link_to_the_field_and_the_warning_goe
     field.fill(f"{field.input_value()}\n戸籍は約30万件である。")
     save(page)
     page.goto(f"/proposals/{paper.proposal_id}/checks/")
-    expect(page.get_by_text("6件 注意").first).to_be_visible()
+    expect(page.get_by_text("参考", exact=True)).to_have_count(6)
     expect(card(page, "K5")).to_have_count(0)
 
 

@@ -77,7 +77,7 @@ def test_an_activity_is_ended_with_its_file_and_its_contract_in_eleven_screens(w
     rows = registered(since := timezone.localdate() - timedelta(days=100))
     clerk = ask(ward, "終了する")
     fill(clerk.page, {"廃止年月日（この日から廃止）": format_date(LATER), "理由": "事業を終えるため"})
-    clerk.page.get_by_label("保有しない（ファイルも廃止する）").check()
+    clerk.page.get_by_label("保有しない", exact=True).check()
     follow(clerk.page.get_by_role("button", name="廃止を申請"))
     assert clerk.loads + take_task(ward, "shuno-kacho", "承認") + take_task(ward, "kokai-tanto", "廃止を登録") <= 11
     assert periods(rows) == {(since, LATER)}

@@ -231,6 +231,18 @@ def test_other_items_of_an_imported_entry_ask_about_both_categories_afresh(clerk
     assert "含む" in element(office.get(url_for("register", parts[0])), "my_number").text_content()
 
 
+def test_removing_an_item_does_not_ask_again_about_the_categories(clerk, department):
+    activity = registered_activity(department, items="1氏名、2住所、3電話番号", has_sensitive=False)
+    draft = send(clerk, change(clerk, activity, "items"), items="1氏名、2電話番号", reason="削除").context["lead"]
+    assert (draft.items, draft.has_sensitive) == ("1氏名、2電話番号", False)
+
+
+def test_a_required_question_starts_without_a_selected_answer(clerk):
+    page = html.fromstring(clerk.get(reverse("create_activity")).text)
+    boxes = page.xpath("//input[@name='has_sensitive']")
+    assert [(box.get("value"), box.checked) for box in boxes] == [("True", False), ("False", False)]
+
+
 def test_a_further_cell_of_a_change_reaches_the_activity_unless_that_is_unticked(clerk, department):
     activity = registered_activity(department, purpose="助成", subjects="申請者")
     file = registered_file(department, purpose="助成", scope="申請者", activities=[activity.activity])

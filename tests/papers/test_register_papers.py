@@ -60,7 +60,7 @@ ACTIVITY = VERSION.but(
     shown=f"name department number_as_printed abolished_on {ACTIVITY_TEXTS} {ACTIVITY_VALUES} "
     f"{ACTIVITY_PUBLIC} {ACTIVITY_INTERNAL}",
     left_out={
-        PROCEDURE: "abolition_reason is_searchable",
+        PROCEDURE: "abolition_reason is_searchable keeps_files",
         "it is read from `persons`": "persons_lowest persons_highest",
     },
     steers={"it is the activity of which this is a version": "activity"},

@@ -28,12 +28,12 @@ pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 WHY = "相手方が件数を公表していないため"
 
 
-def answer(proposal, actor=None, *, rule="K5", reason=WHY, lock=0):
+def answer(proposal, actor=None, *, rule="F6", reason=WHY, lock=0):
     actor = actor or person(Role.CLERK, proposal.department)
     return checks.answer_check(proposal, rule=rule, reason=reason, lock=lock, actor=actor)
 
 
-def of_rule(proposal, code="K5"):
+def of_rule(proposal, code="F6"):
     (one,) = [one for one in check_file(proposal).results if one.rule.code == code]
     return one
 
@@ -52,18 +52,18 @@ _rows, proposal = shared(draft)
 def test_keeps_the_reason_with_who_and_when(role, proposal):
     somebody_own = person(role, proposal.department)
     given = answer(proposal, somebody_own)
-    assert (given.reason, given.answered_by, given.rule) == (WHY, somebody_own, "K5")
+    assert (given.reason, given.answered_by, given.rule) == (WHY, somebody_own, "F6")
     line = given.history.latest()
     assert (line.action, line.history_user_id, line.reason) == ("answer_check", somebody_own.pk, WHY)
     one = of_rule(proposal)
     assert (one.is_answered, one.is_open, one.changed_after) == (True, False, False)
 
 
-def test_belongs_to_its_file_and_its_rule_alone(proposal):
-    other = draft()
+def test_belongs_to_its_file_and_its_rule_alone():
+    proposal, other = draft(responsible="別の課長"), draft()
     answer(proposal)
     assert of_rule(other).is_open
-    assert of_rule(proposal, "K2").is_open
+    assert of_rule(proposal, "F9").is_open
 
 
 @pytest.mark.parametrize("reason", ["", "  \n"])
@@ -133,8 +133,8 @@ def test_an_answer_taken_back_leaves_the_warning_open_and_can_be_given_again(pro
     clerk = person(Role.CLERK, proposal.department)
     given = answer(proposal, clerk)
     with pytest.raises(StaleEdit):
-        checks.take_back_answer(proposal, rule="K5", lock=given.lock + 1, actor=clerk)
-    given = checks.take_back_answer(proposal, rule="K5", lock=given.lock, actor=clerk)
+        checks.take_back_answer(proposal, rule="F6", lock=given.lock + 1, actor=clerk)
+    given = checks.take_back_answer(proposal, rule="F6", lock=given.lock, actor=clerk)
     assert of_rule(proposal).is_open
     assert given.history.latest().action == "take_back_answer"
     answer(proposal, clerk, lock=of_rule(proposal).lock)
@@ -163,7 +163,7 @@ class TestAFileWithAPaper:
         assert not of_rule(proposal, "K2").changed_after
 
     def test_an_answer_to_what_the_text_tells_now_is_kept_as_settled(self, paper):
-        answer(paper.proposal)
+        answer(paper.proposal, rule="K5")
         write(paper, **TEXTS | {"outline": "対象は約300人である。"})
         checked = check_file(paper.proposal)
         assert [one.rule.code for one in checked.settled] == ["K5"]
@@ -171,7 +171,7 @@ class TestAFileWithAPaper:
 
     def test_an_answer_is_printed_on_no_sheet_and_stands_in_the_history(self, client, paper):
         proposal = paper.proposal
-        answer(proposal)
+        answer(proposal, rule="K5")
         for code, row in (("paper", paper), ("linkage-record", the_record(proposal))):
             assert WHY not in text_of(output.print_one(sheets.get(code), row, SUBMITTED_ON, True))
         client.force_login(person(Role.OFFICE))

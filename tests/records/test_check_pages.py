@@ -44,8 +44,8 @@ def test_a_warning_says_what_why_and_where(client, clerk, paper):
     assert "対象となる人数または件数が未記入です。概数で構いません（例：約20,000件）。" in page.text
     assert "「バックアップされているデータは何万件くらいあるのでしょうか。」" in page.text
     assert f'href="{reverse("edit_paper", args=[paper.pk])}#id_text_outline"' in page.text
-    record = paper.proposal.records()[0]
-    assert f'href="/records/linkage/{record.pk}/cell/?field=volume&amp;check=K5"' in page.text
+    (card,) = [card for card in page.context["cards"] if card.result.rule.code == "K5"]
+    assert [place.url for place in card.places if "/records/" in place.url] == []
 
 
 @pytest.mark.parametrize(("kind", "code"), [(LINKAGE, "paper-linkage"), (OUTSOURCING, "paper-outsourcing")])
@@ -61,7 +61,7 @@ def test_the_links_lead_to_a_field_that_is_there(client, kind, code):
     cards = page_of(client, paper.proposal).context["cards"]
     links = {place.url for card in cards for place in card.places if "#" in place.url or "/cell/" in place.url}
     assert {url.split("/")[1] for url in links} == {"papers", "records"}
-    assert len(links) >= 6
+    assert len(links) >= 4
     pages = {address: client.get(address).text for address in {url.split("#")[0] for url in links}}
     for address, _, field in (url.partition("#") for url in links):
         assert f'id="{field or "questions"}"' in pages[address]
@@ -131,7 +131,7 @@ def test_the_office_reads_warnings_and_answers_without_a_form(client, clerk):
     proposal = submitted()
     client.force_login(person(Role.OFFICE))
     page = page_of(client, proposal)
-    assert "対象となる人数または件数が未記入です。" in page.text
+    assert "業務登録が選択されていません。" in page.text
     assert "<textarea" not in page.text
     assert "/edit/" not in page.text
 
@@ -148,7 +148,7 @@ def test_the_steps_show_them_too(client):
         client.force_login(person(role, proposal.department))
         for step in pages:
             page = client.get(reverse(step, args=[proposal.pk])).text
-            assert "対象となる人数または件数が未記入です。" in page, step
+            assert "業務登録が選択されていません。" in page, step
             assert reverse("proposal_checks", args=[proposal.pk]) in page, step
 
     shows_them(Role.CLERK, "request_approval")
@@ -172,8 +172,8 @@ def test_the_file_links_to_its_checks_and_asks_for_their_number(client, clerk, p
     before = client.get(f"{url}?number=1").text
     open_now = len(page_of(client, paper.proposal).context["checks"].open)
     assert f"{open_now}件 注意" in before
-    send(client, paper.proposal, "K5")
-    assert f"{open_now - 1}件 注意" in client.get(f"{url}?number=1").text
+    send(client, paper.proposal, "F6")
+    assert f"{open_now}件 注意" not in client.get(f"{url}?number=1").text
 
 
 def test_more_papers_ask_no_more(client, clerk, paper):

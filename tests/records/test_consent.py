@@ -13,6 +13,7 @@ from tests.home.dashboards import tasks
 from tests.organization.factories import person
 from tests.records import factories as made
 from tests.records.test_filings import press
+from tests.registry.factories import registered_activity
 from tests.visiting import Visitor, words_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
@@ -21,7 +22,9 @@ pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 def test_a_use_within_one_department_is_accepted_without_a_consent():
     own = made.section("収納課")
     clerk = person(Role.CLERK, own)
-    proposal = made.submitted(OUT_OF_PURPOSE, department=own, providing_department=own)
+    source = registered_activity(own, number_as_printed="0901-01")
+    provider = {"providing_department": own, "providing_number": "0901-01", "providing_activity_name": source.name}
+    proposal = made.submitted(OUT_OF_PURPOSE, department=own, **provider)
     visitor = Visitor(clerk)
     assert tasks(clerk, "confirmations") == []
     assert not Notice.objects.filter(text__contains="提供課の確認").exists()

@@ -14,6 +14,7 @@ from registry.records.filings.links import question_url
 from registry.records.models import OutsourcingVersion, ProvisionVersion
 from registry.records.proposals.services import drafting, settling, steps
 from registry.records.proposals.services.errors import RecordContradictory, SamePairInForce
+from registry.records.review.checks.running import check_file
 from registry.records.review.services.completeness import missing_fields
 from registry.records.review.services.contradictions import contradictions
 from registry.records.review.services.remarks import remarks
@@ -203,13 +204,13 @@ def test_an_outsourcing_is_meant_by_its_words_and_one_too_many_is_named():
             field.clean(unknown)
 
 
-def test_a_ground_dated_after_the_day_of_application_is_flagged_and_keeps_nothing_back():
+def test_a_ground_dated_after_the_day_of_application_is_a_hint_and_keeps_nothing_back():
     late = {"subject": "死産情報の共有について", "dated": "令和4年6月25日", "issued_by": "東京都"}
     row = dict.fromkeys(("issued_by", "number", "dated", "subject", "article", "force"), "") | late
     record = the_record(reported(ground_documents=[row]))
-    assert any("効力発生日" in words and "遡及適用" in words for words in remarks(record))
+    assert [one.rule.code for one in check_file(record.proposal).hints] == ["F16"]
     earlier = the_record(reported(ground_documents=[row | {"dated": "令和3年6月25日"}]))
-    assert remarks(earlier) == []
+    assert check_file(earlier.proposal).hints == []
 
 
 @pytest.mark.parametrize("kind", NEW, ids=lambda kind: kind.code)

@@ -154,7 +154,7 @@ def test_a_migrated_record_comes_in_as_it_is_and_says_what_the_law_bars():
     assert cell.clean("法第27条第1項第2号、番号法19条") == ["m27_life", "number_19"]
 
 
-def test_a_use_of_another_organs_data_is_told_that_it_is_a_provision_and_may_say_so():
+def test_a_use_of_another_organs_data_is_told_that_the_holder_files_a_provision():
     board = DepartmentFactory(name="学務課", parent=OrganFactory(name="教育委員会"))
     internal = {"grounds": ["act_internal"], "ground_law": "", "ground_reason": "事務のため"}
     assert remarks(record_of(OUT_OF_PURPOSE, **internal)) == []
@@ -162,7 +162,7 @@ def test_a_use_of_another_organs_data_is_told_that_it_is_a_provision_and_may_say
     request_approval(record.proposal, actor=SYSTEM)
     assert "第3号" in "".join(remarks(the_record(record.proposal)))
     record.grounds = ["act_public_body"]
-    assert (remarks(record), contradictions(record)) == ([], [])
+    assert ("保有する課が、外部提供記録票" in "".join(remarks(record)), contradictions(record)) == (True, [])
 
 
 def test_a_provision_within_one_organ_is_told_that_it_is_a_use():

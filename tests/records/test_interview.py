@@ -99,10 +99,6 @@ def start(client, *kinds, makes_file="no", **typed):
     return client.get(page_url(Proposal.objects.get().records()[0]))
 
 
-def keyword_warnings(proposal):
-    return [one.rule.code for one in check_file(proposal).found if one.rule.code.startswith("K")]
-
-
 def test_the_script_names_only_what_exists():
     for code in KINDS:
         fields = FORMS[code].base_fields
@@ -124,13 +120,13 @@ def test_each_kind_is_filed_without_a_keyword_warning(client, code):
     assert "未回答" not in last.text
     assert "未確認 2件" in last.text
     assert reverse("print_record", args=[KINDS[code], the_record(proposal).pk]) in last.text
-    assert the_record(proposal).answers["restriction"] if code != "out-of-purpose" else "人数" in last.text
+    assert "restriction" not in the_record(proposal).answers
 
 
 def test_what_two_kinds_share_is_asked_once_and_follows_until_one_sheet_says_otherwise(client):
     last, keys = answer_all(client, start(client, "outsourcing", "linkage"))
     outsourcing, linkage = Proposal.objects.get().records()
-    assert (len(keys), last.context["obstacle"], keyword_warnings(linkage.proposal)) == (len({*keys}), None, [])
+    assert (len(keys), last.context["obstacle"]) == (len({*keys}), None)
     assert (linkage.purpose, linkage.partner_name) == (outsourcing.purpose, outsourcing.partner_name)
     assert (linkage.linked_on, linkage.provided_items) == (outsourcing.period_from, outsourcing.items)
     assert "個人情報を閲覧しない" in linkage.linkage_form
@@ -147,9 +143,7 @@ def test_a_change_answers_for_last_time_by_a_choice(client, kind):
     grounds = {"grounds": ["council"], "criterion_article": None, "criterion_type": None, "applied_on": ""}
     proposal = change_of(the_record(decided(kind, **grounds)), purpose="新しい目的")
     clerk_of(client, proposal.department)
-    assert "K11" in keyword_warnings(proposal)
     send(client, the_record(proposal), duty="unconfirmed", verification="other", verification_other="苦情1件")
-    assert "K11" not in keyword_warnings(proposal)
     filing = client.get(reverse("request_approval", args=[proposal.pk])).context["filing"]
     assert "新しい目的" in [line.cell.text for line in filing.shown.lines if line.earlier]
     assert [one.text for one in filing.shown.given if one.label == "前回分の検証"] == ["苦情1件"]
@@ -159,8 +153,8 @@ def test_a_choice_replaces_only_its_own_sentence_and_the_head_sees_them_all(clie
     record = the_record(draft(LINKAGE, volume="約300人"))
     clerk = clerk_of(client, record.proposal.department)
     send(client, record, **CONNECTION, linkage_form="通信は暗号化する。")
-    assert {"K4", "K6"}.isdisjoint(keyword_warnings(record.proposal))
-    assert "K2" in keyword_warnings(record.proposal)
+    settled = check_file(record.proposal).reading.settled
+    assert ({"頻度", "K6"} <= settled, "K2" in settled) == (True, False)
     reworded = record.linkage_form.replace("毎日行う", "毎朝行う")
     send(client, record, **CONNECTION | {"line": "dedicated"}, linkage_form=reworded)
     assert record.linkage_form.splitlines()[:3] == [

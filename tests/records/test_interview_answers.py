@@ -49,8 +49,10 @@ def answer(record, **given):
 
 def waiting(proposal):
     checks = check_file(proposal)
-    assert not {one.rule.code for one in checks.clear} & {one.rule.code for one in checks.unconfirmed}
-    return {one.rule.code: [said.label for said in one.unconfirmed] for one in checks.unconfirmed}
+    assert not any(one.unconfirmed for one in checks.clear)
+    found = checks.reading.unconfirmed
+    codes = {code for one in found for code in ("K12", one.check) if code}
+    return {code: [one.label for one in found if code in ("K12", one.check)] for code in codes}
 
 
 def offered(proposal):
@@ -83,7 +85,7 @@ def test_nor_on_what_is_typed_or_left_open():
             edited(record, **values)
             assert {*waiting(record.proposal)} == expected, values
     edited(record, protection="操作ログと実績の突合は未確認。")
-    assert "K2" in [one.rule.code for one in check_file(record.proposal).open]
+    assert "突合" not in check_file(record.proposal).reading.text
     answer(record, erasure="other:事業者に確認中")
     assert waiting(record.proposal)["K3"] == ["消去の時期"]
 
@@ -96,7 +98,7 @@ def test_no_page_shows_an_unconfirmed_answer_as_passed(client):
     page = client.get(url)
     passed = " ".join(one.rule.name for one in page.context["checks"].clear)
     assert "指摘なし" in page.text
-    assert ("未確定の事項" in passed, "資料と記録票" in passed) == (True, False)
+    assert ("業務登録" in passed, "資料と記録票" in passed) == (True, False)
     answer(record, outage="unconfirmed")
     answer_check(proposal, rule="K6", reason="停止しないため", lock=0, actor=person(Role.CLERK, proposal.department))
     pages = [client.get(url), client.get(reverse("proposal_checks", args=[proposal.pk]))]

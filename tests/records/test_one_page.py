@@ -70,7 +70,7 @@ def test_a_choice_left_open_prints_nothing_passes_no_check_and_is_asked_for_a_pa
     record = made.the_record(proposal)
     assert (record.protection, "未確認" in sheet_fragment(record)) == ("個人情報は、電磁的記録媒体で受け渡す。", False)
     checks = check_file(proposal)
-    assert {"K1", "K2", "K3", "K6", "K10"} <= {result.rule.code for result in checks.unconfirmed}
+    assert {"K1", "K2", "K3", "K6", "K10"} <= {answer.check for answer in checks.left_open}
     assert "再委託" in [answer.label for answer in checks.reading.unconfirmed]
 
     paper = client.get(reverse("create_paper", args=[proposal.pk]))

@@ -144,7 +144,7 @@ def test_the_interview_names_the_sheets_that_follow_and_can_leave_them_alone(cli
     first = the_record(draft())
     second = add_sheet(first.proposal, LINKAGE, activity_name=OTHER_ACTIVITY)
     sign_in(client, first)
-    url, name = page_url(first), f"2枚目の電算結合記録票「{OTHER_ACTIVITY}」"
+    url, name = page_url(first), f"2枚目の電算結合記録票「{OTHER_ACTIVITY}（{second.partner_name}）」"
     assert f"{name}にも反映します" in client.get(url).text
     assert send(client, url, purpose="共通の目的", then="pause") == PAUSED
     assert CHANGED not in send(client, url, purpose="1枚目の目的", alone="purpose", then="pause")

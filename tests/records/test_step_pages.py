@@ -337,5 +337,5 @@ def test_all_see_the_same_findings_and_a_reviewer_copies_one_into_a_comment(clie
     steps.approve_proposal(proposal, actor=SYSTEM, on=timezone.localdate())
     assert findings(Role.OFFICE, "accept_proposal") == seen
     tokens = client.tokens_for(reverse("accept_proposal", args=[proposal.pk]))
-    opened = client.post(reverse("review_proposal", args=[proposal.pk]), tokens | {"cell": "volume 1"})
-    assert "件数" in client.get(opened["Location"]).context["review"]["comment"].value()
+    opened = client.post(reverse("review_proposal", args=[proposal.pk]), tokens | {"cell": "activity_number 1"})
+    assert "業務登録" in client.get(opened["Location"]).context["review"]["comment"].value()

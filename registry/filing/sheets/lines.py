@@ -57,6 +57,7 @@ class Level(StrEnum):
     WARNING = "注意"
     UNCONFIRMED = "未確認"
     ANSWERED = "該当なし"
+    HINT = "参考"
 
 
 @dataclass(frozen=True)

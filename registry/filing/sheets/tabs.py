@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from functools import cached_property
 
 from nerima_core.web.sheet_cells import SheetCells
-from registry.filing.sheets.lines import Finding, InlineField, PlacedComment, SheetLine
+from registry.filing.sheets.lines import Finding, InlineField, Level, PlacedComment, SheetLine
 
 
 class FilingSheet:
@@ -75,6 +75,10 @@ class FilingSheet:
     @property
     def folded(self) -> list[SheetLine]:
         return [line for line in self.unprinted if line.is_folded and line.url]
+
+    @property
+    def warnings(self) -> list[Finding]:
+        return [finding for finding in self.findings if finding.level != Level.HINT]
 
     @property
     def open_comments(self) -> list[PlacedComment]:

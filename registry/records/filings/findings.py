@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from registry.filing.sheets.lines import Finding, FindingSpot, Level
 from registry.records.filings.question_groups import column_of
 from registry.records.models import Paper, RecordVersion
-from registry.records.review.checks.places import CLAUSES_FIELD, notes, places
+from registry.records.review.checks.places import notes, places
 from registry.records.review.checks.running import Checked, Checks
 
 _MISSING = "F1"  # not marked on the sheet, where an empty cell already shows it
@@ -15,7 +15,7 @@ def findings_of(checks: Checks, parts: Sequence[RecordVersion | Paper]) -> list[
     """Return the Findings for a proposal's review page: what its checks found, and answers left as "unconfirmed".
 
     If the proposal changes a record, warnings and unconfirmed (未確認) answers that the record already had are omitted.
-    `parts` are the proposal's records and papers in tab order.
+    So are the optional questions that were left open. `parts` are the proposal's records and papers in tab order.
     """
     found = [_finding(result, checks, parts) for result in checks.found]
     return found + [Finding(answer.label, "", Level.UNCONFIRMED, url=answer.url) for answer in checks.newly_unconfirmed]
@@ -29,8 +29,8 @@ def _finding(result: Checked, checks: Checks, parts: Sequence[RecordVersion | Pa
     return Finding(
         result.rule.name,
         "\n".join(_message_lines(result)),
-        Level.STOP if result.is_stop else Level.WARNING,
-        tuple(_spots(result, checks, parts)) if mends else (),
+        Level[result.rule.level.name],
+        tuple(_spots(result, checks, parts)) if mends and not result.rule.reads_papers else (),
         mends[0].url if mends else "",
     )
 
@@ -45,7 +45,7 @@ def _message_lines(result: Checked) -> Iterator[str]:
 
 def _spots(result: Checked, checks: Checks, parts: Sequence[RecordVersion | Paper]) -> Iterator[FindingSpot]:
     for note in notes(result, checks.reading):
-        if note.field != CLAUSES_FIELD and result.rule.code != _MISSING:
+        if result.rule.code != _MISSING:
             tab = str(parts.index(note.row) + 1)
             is_sentence = bool(note.lines) and all(line.endswith("。") for line in note.lines)
             words = "\n".join(note.lines if is_sentence else [note.words, *note.lines])

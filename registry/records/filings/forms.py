@@ -13,6 +13,7 @@ from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.history.conflicts import Difference, conflicts
 from nerima_core.web.forms import date_field, textarea_field
 from nerima_core.web.sheet_cells import read_sheet
+from registry.filing.item_lists import adds_items
 from registry.filing.plan_changes.change_menu import plan_url
 from registry.filing.timeline import Plan
 from registry.records.filings.lapse_question import LapseQuestion
@@ -26,6 +27,7 @@ from registry.records.models.parts import WithPeriod
 from registry.records.proposals.late_filings import start_of
 from registry.records.register.services.revisions import UNTOUCHED
 from registry.records.sheets.data_categories import FIELDS as CATEGORIES
+from registry.records.sheets.data_categories import UNCONFIRMED
 from registry.records.sheets.kinds import kind_of
 from registry.records.sheets.stale import in_words_of
 from registry.records.sheets.values import written
@@ -82,7 +84,15 @@ class CellForm:
 
     def _ask_categories(self) -> None:
         self.page.ask_categories()
-        self.form.optional_notes = self.form.optional_notes | dict.fromkeys(CATEGORIES, "項目を変更した場合は必須")
+        for name in CATEGORIES:
+            stored = getattr(self.record, name) and getattr(self.record, f"get_{name}_display")()
+            edit = "変更" if self._includes(name) else "追加"
+            note = f"現在は「{stored or UNCONFIRMED}」。項目を{edit}した場合は必須"
+            self.form.optional_notes = self.form.optional_notes | {name: note}
+
+    def _includes(self, category: str) -> bool:
+        """Return whether the record says that it has such data. Only then can removing an item change the answer."""
+        return self.record.has_number_data if category == "number_data" else self.record.sensitive_data == "yes"
 
     @property
     def entry_kind(self) -> str:
@@ -135,12 +145,13 @@ class CellForm:
         return not self.form.errors
 
     def _require_categories(self) -> None:
-        changes_items = not ITEM_FIELDS.isdisjoint(self.changed_values)
+        changed = {name: value for name, value in self.changed_values.items() if name in ITEM_FIELDS}
+        has_added = any(adds_items(getattr(self.record, name), value) for name, value in changed.items())
         for name in CATEGORIES:
             if self.form[name].data:
                 continue
             del self.page.values[name]
-            if changes_items:
+            if has_added or (changed and self._includes(name)):
                 self.form.add_error(name, f"変更後の項目が{self.form[name].label}を含むかどうかを選択してください。")
 
 

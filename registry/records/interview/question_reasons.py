@@ -11,11 +11,8 @@ from registry.records.sheets.values import written
 
 def cause_of_question(question: Question, record: RecordVersion) -> str:
     """Return a sentence that tells the clerk which earlier answer made a follow-up `question` appear, or ""."""
-    if question.when == "sensitive":
-        if items := found_by("K7", record):
-            return f"項目に{_quoted(items)}があるため、確認します。"
-        if record.sensitive_data == "yes":
-            return "要配慮個人情報を「含む」と回答したため、確認します。"
+    if question.when == "sensitive" and record.sensitive_data == "yes":
+        return "要配慮個人情報を「含む」と回答したため、確認します。"
     if question.when == "undecided" and (places := found_by("K12", record)):
         return f"{'、'.join(places)}に未定の記載があるため、確認します。"
     if question.when == "fixed_term":
@@ -40,7 +37,3 @@ def cause_of_sheet(record: RecordVersion, records: Sequence[RecordVersion]) -> s
                 if choice.calls_for == kind.code and code in question.answer(earlier):
                     return f"{question.label}を「{choice.label}」と回答したため、{kind.label}も作成します。"
     return ""
-
-
-def _quoted(words: Sequence[str]) -> str:
-    return "".join(f"「{word}」" for word in words)

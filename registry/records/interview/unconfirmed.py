@@ -25,12 +25,14 @@ _SENTENCE = re.compile(r"[^。\n]+")
 class Unconfirmed(NamedTuple):
     """An unconfirmed answer.
 
-    `check` is the code of the check that depends on it, if any; `url` is where to answer it.
+    `check` is the code of the check that depends on it, if any; `url` is where to answer it. `is_optional`
+    means that the question was left open, as the form allows.
     """
 
     label: str
     check: str
     url: str
+    is_optional: bool = False
 
 
 def _is_unknown(sentence: str) -> bool:
@@ -47,6 +49,11 @@ def confirmed_part(text: str) -> str:
     A sentence such as 「ログの点検は未確認」 contains a check's keywords but must not satisfy the check.
     """
     return _SENTENCE.sub(lambda found: "" if _is_unknown(found[0]) else found[0], text)
+
+
+def is_left_open(question: Question, record: RecordVersion) -> bool:
+    """Return whether the question is optional and was skipped, as opposed to answered with 未確認."""
+    return not question.required and question.answer(record) == [stored_answers.LEFT_OPEN]
 
 
 def unconfirmed_of(record: RecordVersion, records: Sequence[RecordVersion]) -> list[Unconfirmed]:
@@ -67,8 +74,13 @@ def unconfirmed_of(record: RecordVersion, records: Sequence[RecordVersion]) -> l
         own |= {typed, question.other_line(answer)}
         is_for_a_sheet = (question.when == "sheet" or question.optional) and question.may_require_another_sheet(records)
         is_skipped = is_for_a_sheet and record.answers and not answer
+        if question.when == "sensitive" and answer in ([], [stored_answers.LEFT_OPEN]):
+            if record.sensitive_data != "yes":
+                continue
+            is_skipped = not answer  # as when a change brings in the first sensitive item
         if is_skipped or stored_answers.UNKNOWN.intersection(answer) or has_unconfirmed_sentence(typed):
-            found.append(Unconfirmed(question.label, question.check, question_url(record, question=question.key)))
+            url = question_url(record, question=question.key)
+            found.append(Unconfirmed(question.label, question.check, url, is_left_open(question, record)))
     for name in kind.editable:
         value = record.serializable_value(name)
         lines = {*value.splitlines()} - own if isinstance(value, str) else ()

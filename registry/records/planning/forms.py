@@ -22,7 +22,7 @@ INTENTIONS = {
     OUTSOURCING.code: "個人情報を扱う業務を事業者に委託する",
     LINKAGE.code: "外部のシステムと回線で接続する",
     OUT_OF_PURPOSE.code: "他の業務で集めた個人情報を利用する",
-    PROVISION.code: localize_lazy("区の外部に個人情報を提供する"),
+    PROVISION.code: localize_lazy("区の外部や他の実施機関に個人情報を提供する"),
 }
 SAME_ACTIVITY = "同じ業務の中での利用は目的外利用に該当しません。他の業務を選択してください。"
 

@@ -4,7 +4,7 @@ They depend on who holds the data (an ordinary organ, a clinic, the assembly) an
 (特定個人情報).
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Any, NamedTuple
 
 from django.db.models import TextChoices
@@ -89,6 +89,14 @@ BETWEEN_ORGANS = GroundFamily(
     "他の実施機関が保有する情報の利用は、内部での利用ではなく提供に当たります。"
     "根拠は、法第69条第2項第2号ではなく、同項第3号などを選択してください。",
 )
+# Those of 第2号 and 第3号 follow the Commission's Q&A for public bodies (Q3-3-6), and the others the article's wording.
+EXAMPLES = {
+    ActGround.LAW: "例：刑事訴訟法第197条第2項による照会に回答する。",
+    ActGround.CONSENT: "例：申請者が、申請書で税の情報の確認に同意している。",
+    ActGround.INTERNAL: "例：大規模な災害のときに、行方不明者を探すため、同じ実施機関の中で利用する。",
+    ActGround.PUBLIC_BODY: "例：大規模な災害のときに、行方不明者を探すため、他の行政機関に提供する。",
+    ActGround.SPECIAL: "例：専ら学術研究に使う目的で、大学に提供する。",
+}
 # With these grounds a recipient abroad needs nothing more: 法第71条第1項, and for clinics 第28条第1項.
 _ENOUGH_ABROAD = {
     ActGround.LAW, ActGround.SPECIAL, NumberGround.PROVISION, AssemblyGround.RULE, MedicalGround.LAW,
@@ -129,6 +137,13 @@ def families_by_body(record: Any) -> list[GroundFamily]:
     if (user, holder) == (Body.MEDICAL, Body.ORDINARY):
         return [by_body[holder], *between, by_body[user]]
     return [by_body[holder], *between]
+
+
+def in_statute_order[Code: str](grounds: Iterable[Code]) -> list[Code]:
+    """Return each of the grounds once, with those of 法第69条 in the article's order and the others where they were."""
+    distinct = list(dict.fromkeys(grounds))
+    of_the_act = iter(sorted((code for code in distinct if code in ActGround), key=ActGround.values.index))
+    return [next(of_the_act) if code in ActGround else code for code in distinct]
 
 
 def is_same_organ(one: Department, other: Department) -> bool:

@@ -1,4 +1,4 @@
-"""形式の点検 F1–F11: what a step would refuse is seen before, and what does not fit is named once, sheet by sheet."""
+"""形式の点検 (F): what a step would refuse is seen before, and what does not fit is named once, sheet by sheet."""
 
 from datetime import date
 
@@ -44,7 +44,9 @@ def test_a_complete_file_is_kept_back_by_nothing_and_goes_on():
 
 def test_a_box_left_empty_is_named_as_the_step_names_it():
     proposal = draft(purpose="")
-    assert lines(proposal, "F1") == ["電算結合記録票「特別区民税・都民税に関する業務」：電算結合の目的"]
+    assert lines(proposal, "F1") == [
+        "電算結合記録票「特別区民税・都民税に関する業務（株式会社NTTデータ）」：電算結合の目的"
+    ]
     with refused(DomainError, "つぎの項目を入力してください"):
         request_approval(proposal, actor=SYSTEM)
 
@@ -119,7 +121,7 @@ def test_a_new_sheets_items_that_its_business_lacks_are_named():
     version = registered_activity(number_as_printed="0545-01", items="1氏名、2現住所")
     given = {"activity_number": "0545-01", "activity_name": version.name, "linked_on": "令和6年4月"}
     items = {"provided_items": "氏名、住所（方書を含む）、生年月日・性別", "received_items": "送信する項目と同じ。"}
-    (line,) = lines(draft(department=version.department, **given, **items), "F6")
+    (line,) = lines(draft(department=version.department, **given, **items), "F15")
     assert "「生年月日」「性別」が、業務登録の" in line
 
 
@@ -135,7 +137,13 @@ def test_a_business_in_force_under_its_name_is_fine():
 def test_the_ground_for_other_authorities_needs_one():
     grounds = {"grounds": ["act_public_body"], "ground_reason": "見守りのため", "ground_law": ""}
     record = the_record(draft(PROVISION, **UNDER_THE_ACT["provision"] | grounds))
-    for partner, found in {"見守り協議会": 1, "東京都": 0, "練馬警察署": 0, "株式会社練馬区": 1}.items():
+    for partner, found in {
+        "見守り協議会": 1,
+        "東京都": 0,
+        "練馬警察署": 0,
+        "株式会社練馬区": 1,
+        "日本年金機構": 0,
+    }.items():
         record = edited(record, partner_name=partner)
         assert len(lines(record.proposal, "F7")) == found, partner
 

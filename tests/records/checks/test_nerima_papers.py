@@ -31,6 +31,12 @@ def test_a_paper_is_asked_what_the_council_asked(key):
     names_the_same_items_and_partner_on_paper_and_sheet(checks)
 
 
+@pytest.mark.parametrize("key", ["collection", "nurseries", "school", "maternal-health"])
+def test_an_item_that_the_council_heard_in_2022_gets_no_warning(key):
+    checks = checks_of("nerima", key)
+    assert [one.rule.code for one in [*checks.stops, *checks.open]] == []
+
+
 def test_the_criterion_stands_in_the_paper_in_its_own_words():
     for key in ("school", "maternal-health"):
         assert "F8" in {one.rule.code for one in checks_of("nerima", key).clear}

@@ -1,4 +1,4 @@
-"""審議会の問い K1–K12: each is asked while nothing tells of it, and is silent once a sentence or a field does."""
+"""審議会の問い K1–K12: each is asked of a paper until a sentence or a field tells of it."""
 
 import time
 
@@ -9,7 +9,7 @@ from registry.records.papers.services import papers
 from registry.records.papers.services.papers import PaperEntry
 from registry.records.review.checks import RULES, Level
 from registry.records.review.checks.running import check_file
-from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING
 from tests.printing.papers import fold
 from tests.records.checks.passages import excerpts
 from tests.records.factories import OUTSOURCING_VALUES, change_of, decided, draft, edited, migrated, the_record
@@ -107,9 +107,9 @@ def test_a_question_is_asked_until_the_paper_tells_of_it(code, of_kind):
 
 
 @pytest.mark.parametrize("code", [code for code in RULES if code.startswith("K")])
-def test_a_question_is_a_warning_with_words_of_the_minutes(code):
+def test_a_question_is_a_hint_with_words_of_the_minutes(code):
     rule = RULES[code]
-    assert rule.level is Level.WARNING
+    assert rule.level is Level.HINT
     assert rule.passages
     for passage in rule.passages:
         assert passage.quoted
@@ -204,26 +204,35 @@ def test_a_partner_that_is_an_authority_is_not_chosen(of_kind):
     assert "K10" not in found(of_kind(LINKAGE, partner="法務省").proposal)
 
 
-def test_a_change_is_asked_what_was_approved_and_how_it_went():
+def with_paper(proposal):
+    return paper_draft(proposal, code="paper-outsourcing", texts=OUTSOURCED).proposal
+
+
+def test_a_change_is_asked_what_was_approved_and_how_it_went(of_kind):
     (record,) = decided(OUTSOURCING).records()
-    proposal = change_of(record, **OUTSOURCING_VALUES | {"continues_from": "令和5年4月"})
-    asked = found(proposal)
+    asked = found(with_paper(change_of(record, **OUTSOURCING_VALUES | {"continues_from": "令和5年4月"})))
     assert "承認済みの範囲" in asked["K8"].finding.parts
     assert "前回承認分の検証" in asked["K11"].finding.parts
     assert "承認済みの範囲（審議会の日付・諮問番号）を分け、契約方法" in asked["K8"].words
-    assert "理由と、事故や苦情の有無を記入" in asked["K11"].words
-    new = found(draft(OUTSOURCING))
+    new = found(of_kind(OUTSOURCING).proposal)
     assert "前回承認分の検証" not in new["K11"].finding.parts
     assert "承認" not in new["K8"].words + new["K11"].words
 
 
-def test_a_change_of_what_no_council_was_asked_about_cites_no_consultation():
-    proposal = change_of(the_record(migrated(OUTSOURCING)), **OUTSOURCING_VALUES)
+def test_a_change_of_what_no_council_was_asked_about_cites_no_consultation(written):
+    proposal = with_paper(change_of(the_record(migrated(OUTSOURCING)), **OUTSOURCING_VALUES))
     assert "承認済みの範囲" not in found(proposal)["K8"].finding.parts
 
 
-def test_a_use_within_the_ward_is_asked_for_persons_alone():
-    assert [code for code in found(draft(OUT_OF_PURPOSE)) if code.startswith("K")] == ["K5"]
+@pytest.mark.parametrize("kind", KINDS)
+def test_a_sheet_without_a_paper_is_not_asked_for_prose(kind):
+    assert [code for code in found(draft(KINDS[kind])) if code.startswith("K")] == []
+
+
+def test_nothing_received_asks_for_no_way_of_receiving(of_kind):
+    paper = of_kind(LINKAGE, items="【区が送信する項目】\n氏名", outline="専用回線で送信する。")
+    edited(the_record(paper.proposal), received_items="なし")
+    assert "受信の方法" not in found(paper.proposal)["K4"].finding.parts
 
 
 @pytest.mark.parametrize("text", ["1" * 10_000, "第1回" * 3_000, "(" * 5_000 + ")" * 5_000, "アクセス通じて" * 1_400])

@@ -16,7 +16,6 @@ from nerima_core.web.blockers import Blocker
 from nerima_core.web.forms import StepForm
 from nerima_core.web.paper_approvals import PaperApprovalMixin
 from nerima_core.web.steps import StepLink
-from registry.activities.consistency.relations import foreseen
 from registry.filing.procedure.owner_check import require_same_owner
 from registry.filing.sheets.filing_page import Filing
 from registry.filing.sheets.legacy_buffers import UnsavedText
@@ -119,7 +118,7 @@ class ProposalFilingView(FilingView, ProposalStep):
         return super().page_context(form) | {
             "related": reviewed_procedures(self.proposal, self.records, self.user),
             "checks": self.checks,
-            "foreseen": foreseen(self.records, self.today),
+            "foreseen": self.checks.reading.foreseen,
             "late": self.late,
             "self_approver": self_approver_of(self.proposal),
             "obstacle": self.get_obstacle(),

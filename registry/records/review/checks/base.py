@@ -1,7 +1,7 @@
 """点検の形: what a rule says about itself, and what it answers."""
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from enum import Enum
 from typing import NamedTuple
 
@@ -20,6 +20,7 @@ class Level(Enum):
 
     STOP = "要修正"
     WARNING = "注意"
+    HINT = "参考"  # worth knowing, but a sound proposal has these too, so nobody is asked to act
 
 
 @dataclass(frozen=True)
@@ -78,11 +79,17 @@ class Rule:
     parts_label: str = UNWRITTEN
     # Whether there is anything to examine. Without, the rule has neither found anything nor been passed.
     examines: Callable[[Reading], bool] = lambda reading: True
+    # Whether it reads the prose of the papers for the council. A sheet has answers instead, and is not asked for prose.
+    reads_papers: bool = False
+    # Whether it is also asked of a proposal that only ends records, though nothing can be written on such a sheet.
+    reads_ends: bool = False
 
     def asks(self, reading: Reading) -> bool:
-        """Whether the file has anything that the rule is about. Nothing can be written on the sheet of a 終了."""
-        if self.level is Level.WARNING and reading.only_ends:
+        """Whether the file has anything that the rule is about."""
+        if self.level is not Level.STOP and reading.only_ends and not self.reads_ends:
             return False
+        if self.reads_papers:
+            return bool(reading.papers_on(*self.kinds))
         return not self.kinds or bool(self.kinds & reading.kinds)
 
     @property
@@ -93,6 +100,11 @@ class Rule:
     def words(self, finding: Finding) -> str:
         """The message with what was found in its places."""
         return localize(self.message).format(**finding.fill)
+
+
+def council_questions(*rules: Rule) -> tuple[Rule, ...]:
+    """Return the rules as hints on a paper: what the council has asked of such papers before."""
+    return tuple(replace(rule, level=Level.HINT, reads_papers=True) for rule in rules)
 
 
 def of_parts(told_of: Mapping[str, bool], fill: Mapping[str, str] | None = None) -> Finding | None:

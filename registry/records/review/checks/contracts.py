@@ -1,6 +1,6 @@
 """審議会の問い K8–K12: what council members asked about contracts, staff and grounds, as checks before 付議."""
 
-from registry.records.review.checks.base import Finding, Passage, Rule, of_parts
+from registry.records.review.checks.base import Finding, Passage, Rule, council_questions, of_parts
 from registry.records.review.checks.parts import DUTY
 from registry.records.review.checks.questions import BOTH, MINUTES, ONLY_OUTSOURCING
 from registry.records.review.checks.reading import Facet, Reading, sentences, together, told
@@ -92,20 +92,18 @@ def _selects_partner(reading: Reading) -> bool:
 
 
 def _needs_ground(reading: Reading) -> bool:
-    """条例第13条 allows an outsourcing and obliges nobody; of a change of any kind the earlier part is asked for."""
+    """条例第13条 allows an outsourcing and obliges nobody; a paper on a change is asked how the earlier part went."""
     return OUTSOURCING.code in reading.kinds or reading.is_change
 
 
 def _ground(reading: Reading) -> Finding | None:
     forces = {row.get("force") for record in reading.records for row in record.ground_documents}
-    # The page of the 案件 shows the recorded supervision itself, so a sheet is only asked the interview's question.
-    review = "前回承認分の検証結果（事故・苦情・ログ点検・従事者の交代）" if reading.papers else "事故や苦情の有無"
     return of_parts(
         {
             DUTY: bool(forces - {"", None}) or told(_DUTY, reading.text),
             "前回承認分の検証": not reading.is_change or told(_REVIEWED, reading.text),
         },
-        {"検証": f"と、{review}" if reading.is_change else ""},
+        {"検証": "と、前回承認分の検証結果（事故・苦情・ログ点検・従事者の交代）" if reading.is_change else ""},
     )
 
 
@@ -121,7 +119,7 @@ def _leaves_open(text: str) -> bool:
     return any(told(_OPEN, one) and not told(_AND_THEN, one) for one in sentences(folded(text)))
 
 
-RULES = (
+RULES = council_questions(
     Rule(
         "K8", "今回の範囲と契約",
         "{範囲}契約方法と期間（単年度／複数年）を記入してください。",

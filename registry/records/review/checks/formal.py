@@ -1,4 +1,4 @@
-"""形式の点検 F1–F12: what the sheets must say, may not say, and should say (docs/decisions/0010).
+"""形式の点検 (F): what the sheets must say, may not say, and should say (docs/decisions/0010).
 
 What keeps a file back stands in records.services (completeness, contradictions, criteria) and is asked there; here it
 is only gathered, so that a clerk sees it before the step refuses.
@@ -7,6 +7,7 @@ is only gathered, so that a clerk sees it before the step refuses.
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 
+from nerima_core.common.row_fields import date_in
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 from registry.activities.consistency.relation_types import quoted
@@ -22,11 +23,11 @@ from registry.records.review.checks.comparing import differences
 from registry.records.review.checks.fields import field_of_problem, start_field
 from registry.records.review.checks.items import read_items
 from registry.records.review.checks.reading import Facet, Reading
-from registry.records.review.checks.words import folded, is_public_body
+from registry.records.review.checks.words import folded, is_private_body
 from registry.records.review.services.completeness import missing_fields, missing_labels
 from registry.records.review.services.contradictions import contradictions
 from registry.records.review.services.remarks import remarks
-from registry.records.sheets.kinds import LINKAGE, kind_of, sheet_name
+from registry.records.sheets.kinds import LINKAGE, kind_of, record_name, sheet_name
 
 SHEET = "記録票の様式（第3号様式、第5号様式）"
 ACT = "個人情報の保護に関する法律"
@@ -89,22 +90,20 @@ def _remarked(reading: Reading) -> Finding | None:
 
 
 def _registered(reading: Reading) -> Finding | None:
-    """業務登録: it is there, is in force on the first day, and bears the name on the sheet; one query for all."""
-    registered: dict[int, list[ActivityVersion]] = {}
+    """業務登録: it is there, is in force on the first day, and bears the name on the sheet."""
     sides = [side for record in reading.records for side in _sides(record)]
-    activities = {side.activity_id for side in sides if side.activity_id is not None}
-    versions = ActivityVersion.objects.filter(activity__in=activities, valid_from__isnull=False)
-    for version in versions.select_related("department"):
-        registered.setdefault(version.activity_id, []).append(version)
-    spots = [Spot(side.record, line, side.field) for side in sides for line in _of_activity(side, registered)]
-    for record in reading.records:
-        if not record.is_change and record.activity_id in registered:  # 台帳の点検 names what a change adds
-            spots += _unregistered_items(record, registered[record.activity_id])
-    return _of_spots(spots)
+    return _of_spots(
+        Spot(side.record, line, side.field) for side in sides for line in _of_activity(side, reading.registered)
+    )
 
 
-def _unregistered_items(record: RecordVersion, versions: list[ActivityVersion]) -> Iterator[Spot]:
-    """Only a warning, since an item may be registered under another name."""
+def _unregistered_items(reading: Reading) -> Finding | None:
+    """Only a hint, since an item may be registered under another name. 台帳の点検 names what a change adds."""
+    new = [record for record in reading.records if not record.is_change and record.activity_id in reading.registered]
+    return _of_spots(spot for record in new for spot in _lacking_items(record, reading.registered[record.activity_id]))
+
+
+def _lacking_items(record: RecordVersion, versions: list[ActivityVersion]) -> Iterator[Spot]:
     newest = max(versions, key=lambda version: (version.valid_from, version.pk))
     known = _squeezed(newest.items)
     if not known:
@@ -112,8 +111,24 @@ def _unregistered_items(record: RecordVersion, versions: list[ActivityVersion]) 
     for name in ("items", "provided_items", "received_items"):
         atoms = [atom for item in read_items(getattr(record, name, "")).all for atom in item.parts]
         if lacking := [atom for atom in atoms if atom not in known]:
-            advice = "この案件は、このまま進められます。別の名称で登録済みでなければ、業務登録も変更してください。"
-            yield Spot(record, f"{quoted(lacking)}が、業務登録の記録項目にありません。{advice}", name)
+            yield Spot(record, f"{quoted(lacking)}が、業務登録の記録項目にありません。", name)
+
+
+def _late_documents(reading: Reading) -> Finding | None:
+    """A ground dated after the day from which it is said to hold (死産届: 事務連絡 of June, 適用日 in April)."""
+    spots = []
+    for record in reading.records:
+        starts, _ = kind_of(record).period(record)
+        for row in record.ground_documents:
+            dated = date_in(row, "dated").start
+            if dated is not None and starts is not None and dated > starts:
+                words = f"「{row['subject']}」の日付は{format_date(dated)}、効力発生日は{format_date(starts)}です。"
+                spots.append(Spot(record, words, "ground_documents"))
+    return _of_spots(spots)
+
+
+def _misfitting(reading: Reading) -> Finding | None:
+    return _of_lines((f"{one.title}：{one.words}" for one in reading.foreseen), ())
 
 
 @dataclass(frozen=True)
@@ -184,7 +199,7 @@ def _basis_fits(reading: Reading) -> Finding | None:
         if kind_of(record).has_grounds
         and ActGround.PUBLIC_BODY in record.grounds
         and (name := getattr(record, "partner_name", "").strip())
-        and not is_public_body(name)
+        and is_private_body(name)
     ]
     return _of_spots(Spot(record, f"相手方「{record.partner_name}」", "grounds") for record in unfit)
 
@@ -247,16 +262,18 @@ def _partner_agrees(reading: Reading) -> Finding | None:
 
 
 def _filed_late(reading: Reading) -> Finding | None:
-    late = late_filing(reading.proposal, reading.records)
+    """Until it is explained. A case under a 事前一括承認基準 is meant to begin before it is reported."""
+    records = [one for one in reading.records if Ground.PREAPPROVED not in getattr(one, "grounds", ())]
+    late = None if reading.proposal.late_reason else late_filing(reading.proposal, records)
     return late and Finding(
         lines=tuple(late.lines),
-        fill={"事情": late.words, "理由": late.reason},
+        fill={"事情": late.words},
         spots=tuple(Spot(record, field=start_field(record)) for record in late.records),
         hint=f"{late.words}誤りがなければ、案件のページで理由を入力します。",
     )
 
 
-def _of_spots(spots: Iterable[Spot], name: Callable[[RecordVersion], str] = str) -> Finding | None:
+def _of_spots(spots: Iterable[Spot], name: Callable[[RecordVersion], str] = record_name) -> Finding | None:
     """A line for each, led by the name of its sheet."""
     found = list(spots)
     return _of_lines(("：".join(filter(None, (name(one.record), one.words))) for one in found), found)
@@ -294,7 +311,7 @@ RULES = (
     ),
     Rule(
         "F5", "記録票の注意", "記録票に注意事項があります。",
-        _because("根拠文書の日付、未定の相手方など、審議の際に質問される事項です。", SHEET),
+        _because("未定の相手方など、審議の際に質問される事項です。", SHEET),
         _remarked, about=(Facet.PERIOD, Facet.PARTNER, Facet.GROUNDS),
     ),
     Rule(
@@ -328,8 +345,21 @@ RULES = (
         _partner_agrees, fill_in=(Facet.PARTNER,), about=(Facet.PARTNER,), examines=_has_paper,
     ),
     Rule(
-        "F12", MARK, "{事情}理由：{理由}",
+        "F12", MARK, "{事情}理由が未記入です。",
         _because("記録票は、開始の前に提出します。開始日に誤りがないか、確認してください。", SHEET),
         _filed_late, about=(Facet.PERIOD,),
+    ),
+    Rule(
+        "F14", "他の登録との整合", "登録内容に、食い違いまたは未確定の事項があります。", (), _misfitting,
+        about=(Facet.ITEMS, Facet.PERIOD), reads_ends=True,
+    ),
+    Rule(
+        "F15", "業務登録にない項目", "別の名称で登録済みでなければ、業務登録も変更します。", (), _unregistered_items,
+        about=(Facet.ITEMS,), level=Level.HINT,
+    ),
+    Rule(
+        "F16", "根拠文書の日付", "根拠文書の日付が、効力発生日より後です（遡及適用）。", (), _late_documents,
+        about=(Facet.GROUNDS, Facet.PERIOD), level=Level.HINT,
+        examines=lambda reading: any(record.ground_documents for record in reading.records),
     ),
 )  # fmt: skip

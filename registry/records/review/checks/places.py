@@ -14,9 +14,6 @@ from registry.records.review.checks.reading import Facet, PaperReading, Reading,
 from registry.records.review.checks.running import Checked
 from registry.records.sheets.kinds import kind_of, sheet_name
 
-# In place of a field: a sheet's 特記事項 are attached on a page of their own.
-CLAUSES_FIELD = "clauses"
-
 
 @dataclass(frozen=True)
 class Place:
@@ -52,33 +49,29 @@ class Note:
         row = self.row
         if isinstance(row, Paper):
             return f"{reverse('edit_paper', args=[row.pk])}#id_{self.field}"
-        args = [kind_of(row), row.pk]
-        if row.is_end or self.field == CLAUSES_FIELD:
-            return reverse("edit_end" if row.is_end else "attach_clauses", args=args)
         return question_url(row, field=self.field, check=self.result.rule.code)
 
 
 def notes(result: Checked, reading: Reading) -> list[Note]:
-    """A finding at each field that can settle it: in the papers, then on the sheets."""
+    """A finding at each field that can settle it: in the papers, then on the sheets, unless it asks for prose."""
     rule, spots = result.rule, result.finding.spots
     kinds = rule.kinds or reading.kinds
     found = []
     for paper in reading.papers_on(*kinds) if rule.fill_in else ():
         found += _of_paper(result, paper)
-    for record in dict.fromkeys(spot.record for spot in spots) or reading.of_kinds(kinds):
-        found += _of_record(result, record) if spots or not record.is_end else ()
+    for record in dict.fromkeys(spot.record for spot in spots):
+        found += _of_record(result, record)
     return found
 
 
 def places(result: Checked, reading: Reading, *, may_edit: bool) -> list[Place]:
-    """Where a finding is mended. Sheets of one kind say the same of what they share: the first is enough."""
+    """Where a finding is mended."""
     if result.finding.missing_kinds:  # the page offers to add them
         return []
     found: dict[object, Place] = {}
     for note in notes(result, reading):
-        key = note.row if result.finding.spots or isinstance(note.row, Paper) else type(note.row)
-        found.setdefault((key, note.field), note.place(may_edit=may_edit))
-    if may_edit and not found:
+        found.setdefault((note.row, note.field), note.place(may_edit=may_edit))
+    if may_edit and not found and not reading.records:
         return [Place("記録票を追加", "", reverse("add_record", args=[reading.proposal.pk]))]
     return list(found.values())
 
@@ -94,18 +87,15 @@ def _of_paper(result: Checked, paper: PaperReading) -> Iterator[Note]:
 
 
 def _of_record(result: Checked, record: RecordVersion) -> Iterator[Note]:
-    parts, lines = defaultdict(list), defaultdict(list)
-    for facets, part in _facets(result):
-        names = (CLAUSES_FIELD if facet is Facet.ATTACHED else field_name(record, facet) for facet in facets)
-        parts[next(filter(None, names), "")].append(part)
+    compared = next(filter(None, (field_name(record, facet) for facet in result.rule.fill_in)), "")
+    lines = defaultdict(list)
     for spot in result.finding.spots:
         if spot.record == record:
             # The editor offers the two figures of a 類型 as one choice.
-            lines[spot.field.replace("criterion_type", "criterion") or next(iter(parts))].append(spot.words)
-    for name in filter(None, lines or parts):
-        label = "特記事項" if name == CLAUSES_FIELD else kind_of(record).label_of(name)
-        said = tuple(dict.fromkeys(filter(None, lines.get(name, ()))))
-        yield Note(result, record, name, label, _words(result, parts.get(name, [])), said)
+            lines[spot.field.replace("criterion_type", "criterion") or compared].append(spot.words)
+    for name in filter(None, lines):
+        said = tuple(dict.fromkeys(filter(None, lines[name])))
+        yield Note(result, record, name, kind_of(record).label_of(name), _words(result, []), said)
 
 
 def _facets(result: Checked) -> list[tuple[tuple[Facet, ...], str]]:

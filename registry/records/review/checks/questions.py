@@ -1,10 +1,8 @@
 """審議会の問い K1–K7: what council members asked about data and machines, as checks before 付議 (decision 0010)."""
 
-from registry.activities.kinds import SENSITIVE_WORDS
 from registry.records.interview.unconfirmed import confirmed_part
 from registry.records.models import RecordVersion
-from registry.records.models.grounds import SensitiveData
-from registry.records.review.checks.base import Finding, Passage, Rule, Spot, of_parts
+from registry.records.review.checks.base import Finding, Passage, Rule, council_questions, of_parts
 from registry.records.review.checks.items import Item, read_items, received_items
 from registry.records.review.checks.reading import Facet, Reading, sentences, text_of, together, told
 from registry.records.review.checks.words import folded
@@ -94,9 +92,7 @@ def _volume(reading: Reading) -> Finding | None:
     if _counts_persons(_papers_own_words(reading)):
         return None
     without = [record for record in reading.records if not record.is_end and not _has_volume(record)]
-    if reading.records and not without:
-        return None
-    return Finding(lines=tuple(map(str, without)), spots=tuple(map(Spot, without)))
+    return None if reading.records and not without else Finding()
 
 
 def _has_volume(record: RecordVersion) -> bool:
@@ -138,13 +134,8 @@ def _sensitive(reading: Reading) -> Finding | None:
     told_of = [reading.facet(Facet.MEASURES), *(folded(one.linkage_form) for one in reading.of_kinds(ONLY_LINKAGE))]
     measures = "\n".join([*told_of, *(one for one in sentences(reading.text) if told(_RESTRICTED, one))])
     named = [item for item in all_items(reading) if _needs_a_word(item, measures)]
-    # The council reads a 資料 whatever its sheets answer, so there the items stay a finding.
-    if not reading.papers and all(record.sensitive_data == SensitiveData.NO for record in reading.records):
-        named = [item for item in named if item.is_free_text or not SENSITIVE_WORDS.search(item.text)]
     names = "、".join(dict.fromkeys(_shown(item) for item in named))
-    atoms = {item.atoms for item in named}
-    spots = tuple(Spot(one) for one in reading.records if atoms & {item.atoms for item in _items_of(one)})
-    return Finding(fill={"項目": names}, parts=tuple(_shown(item) for item in named), spots=spots) if named else None
+    return Finding(fill={"項目": names}, parts=tuple(_shown(item) for item in named)) if named else None
 
 
 def all_items(reading: Reading) -> list[Item]:
@@ -173,7 +164,7 @@ def _shown(item: Item) -> str:
     return short.strip() or item.text
 
 
-RULES = (
+RULES = council_questions(
     Rule(
         "K1", "従事者が取り扱う範囲",
         "委託先・相手方の従事者が取り扱う情報項目と操作（閲覧・入力・出力・媒体の操作のみ）を記入してください。"

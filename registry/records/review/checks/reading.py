@@ -10,8 +10,11 @@ from typing import cast
 
 from django.db.models import Model
 from django.urls import reverse
+from django.utils import timezone
 
 from nerima_core.common.row_fields import RowsField
+from registry.activities.consistency.relations import PredictedInconsistency, foreseen
+from registry.activities.models import ActivityVersion
 from registry.records.interview import question_definitions
 from registry.records.interview.unconfirmed import Unconfirmed, confirmed_part, has_unconfirmed_sentence, unconfirmed_of
 from registry.records.models import Paper, Proposal, RecordVersion
@@ -21,6 +24,7 @@ from registry.records.review.checks.items import ItemLists, read_items
 from registry.records.review.checks.words import folded
 from registry.records.review.comparing import between
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, kind_of
+from registry.records.states import UNDECIDED
 
 
 class Facet(Enum):
@@ -71,18 +75,11 @@ _FIELDS = {
     Facet.GROUNDS: ("ground_documents", "ground_reason", "ground_law"),
     Facet.ATTACHED: (),
 }
-# Where a sheet takes a word on a facet: the first that it has. The rules read each of these.
+# The field of a sheet that is compared with a paper's section on a facet: the first that the sheet has.
 _WRITTEN_IN = {
     Facet.ITEMS: ("items", "provided_items", "kinds"),
-    Facet.MEASURES: ("protection", "demanded_measures", "linkage_form", "purpose"),
     Facet.PARTNER: ("partner_name",),
-    Facet.SCOPE: ("work", "purpose"),
-    Facet.FORM: ("linkage_form",),
-    Facet.PERIOD: ("contract_from",),
-    Facet.VOLUME: ("volume", "purpose"),
-    Facet.CONTRACT: ("contract_method",),
-    Facet.GROUNDS: ("ground_documents",),
-    Facet.ATTACHED: (),
+    Facet.GROUNDS: ("grounds",),
 }
 # 現行処理 tells of today, not of what is asked for; 添付資料 only names.
 _APART = frozenset({"current", "attachments"})
@@ -144,6 +141,23 @@ class Reading:
             return None
         replaced = [cast(RecordVersion, record.replaces) for record in changes]
         return Reading(self.proposal, replaced, (), self.clauses_id)
+
+    @cached_property
+    def registered(self) -> dict[int, list[ActivityVersion]]:
+        """The registered versions of each activity that a sheet names, read in one query."""
+        names = ("activity_id", "providing_activity_id")
+        activities = {getattr(record, name, None) for record in self.records for name in names} - {None}
+        versions = ActivityVersion.objects.filter(activity__in=activities, valid_from__isnull=False)
+        found: dict[int, list[ActivityVersion]] = {}
+        for version in versions.select_related("department"):
+            found.setdefault(version.activity_id, []).append(version)
+        return found
+
+    @cached_property
+    def foreseen(self) -> list[PredictedInconsistency]:
+        """What would not fit the other registers once the proposal is accepted."""
+        pending = [record for record in self.records if record.status in UNDECIDED and record.valid_from is None]
+        return foreseen(pending, timezone.localdate()) if pending else []
 
     @cached_property
     def settled(self) -> set[str]:
@@ -257,7 +271,7 @@ def section_key(paper: PaperReading, facet: Facet) -> str:
 
 def field_name(record: RecordVersion, facet: Facet) -> str:
     """The field of a sheet where a word on `facet` belongs; empty when it has none."""
-    return next((name for name in _WRITTEN_IN[facet] if name in kind_of(record).editable), "")
+    return next((name for name in _WRITTEN_IN.get(facet, ()) if name in kind_of(record).editable), "")
 
 
 def text_of(record: RecordVersion, *facets: Facet) -> str:

@@ -11,9 +11,7 @@ from registry.records.review.checks.reading import Reading
 from registry.records.sheets.kinds import RecordKind
 
 _UNDECIDED = "K12"  # whatever is 未確認 is not settled either
-_QUESTION = "K"
 _LATE = "F12"  # 事後届出 is about each filing
-_GROUNDS = "K11"  # of a change to what the council approved, it asks how that went
 
 
 @dataclass(frozen=True)
@@ -42,6 +40,11 @@ class Checked:
         return self.finding is not None and self.rule.level is Level.STOP
 
     @property
+    def is_hint(self) -> bool:
+        """Whether what was found asks nobody to act."""
+        return self.finding is not None and self.rule.level is Level.HINT
+
+    @property
     def is_answered(self) -> bool:
         """Whether a warning found has its answer."""
         return self.finding is not None and self.answer is not None
@@ -49,7 +52,7 @@ class Checked:
     @property
     def is_open(self) -> bool:
         """Whether somebody has to do something: to mend it, or to answer."""
-        return self.finding is not None and self.answer is None and not self.is_earlier
+        return self.finding is not None and self.answer is None and not (self.is_earlier or self.is_hint)
 
 
 @dataclass(frozen=True)
@@ -61,25 +64,34 @@ class Checks:
 
     @cached_property
     def found(self) -> list[Checked]:
-        """What was found: first what keeps the file back, then what is open, then what is answered."""
+        """What was found: first what keeps the file back, then what is open, the hints, and the answered."""
         found = [result for result in self.results if result.finding is not None and not result.is_earlier]
-        return sorted(found, key=lambda one: (not one.is_stop, one.is_answered))
+        return sorted(found, key=lambda one: (not one.is_stop, one.is_answered, one.is_hint))
 
     @cached_property
     def earlier(self) -> list[Checked]:
         """The warnings that a change has only inherited."""
-        return [result for result in self.results if result.is_earlier]
+        return [result for result in self.results if result.is_earlier and not result.is_hint]
 
     @cached_property
     def newly_unconfirmed(self) -> list[Unconfirmed]:
         """What is 未確認, and was not so before the change."""
         before = self.reading.before_change
         inherited = {answer.label for answer in before.unconfirmed} if before else set()
-        return [answer for answer in self.reading.unconfirmed if answer.label not in inherited]
+        return [answer for answer in self._stated_unconfirmed if answer.label not in inherited]
+
+    @property
+    def _stated_unconfirmed(self) -> list[Unconfirmed]:
+        return [answer for answer in self.reading.unconfirmed if not answer.is_optional]
+
+    @property
+    def left_open(self) -> list[Unconfirmed]:
+        """The optional questions that were not answered."""
+        return [answer for answer in self.reading.unconfirmed if answer.is_optional]
 
     @cached_property
     def earlier_unconfirmed(self) -> list[Unconfirmed]:
-        return [answer for answer in self.reading.unconfirmed if answer not in self.newly_unconfirmed]
+        return [answer for answer in self._stated_unconfirmed if answer not in self.newly_unconfirmed]
 
     @property
     def earlier_count(self) -> int:
@@ -96,17 +108,9 @@ class Checks:
         return [one for one in self.results if one.is_open and not one.is_stop]
 
     @cached_property
-    def unconfirmed(self) -> list[Checked]:
-        """The rules that wait for an answer which is 未確認."""
-        return [one for one in self.results if one.unconfirmed]
-
-    @cached_property
-    def unconfirmed_once(self) -> list[Checked]:
-        """List an answer under 未確定の事項 only if no other rule lists it."""
-        own_rules = {row.rule.code for row in self.unconfirmed} - {_UNDECIDED}
-        others = tuple(answer for answer in self.reading.unconfirmed if answer.check not in own_rules)
-        rows = [row if row.rule.code in own_rules else replace(row, unconfirmed=others) for row in self.unconfirmed]
-        return [row for row in rows if row.unconfirmed]
+    def hints(self) -> list[Checked]:
+        """The hints without an answer."""
+        return [one for one in self.found if one.is_hint and not one.is_answered]
 
     @cached_property
     def left_out(self) -> list[Checked]:
@@ -152,13 +156,9 @@ def _was_found_before(rule: Rule, finding: Finding, reading: Reading) -> bool:
     before = reading.before_change
     if before is None or rule.level is Level.STOP or rule.code == _LATE or not rule.asks(before):
         return False
-    if reading.papers and rule.code.startswith(_QUESTION):  # the council will ask it of the new paper
-        return False
     former = finding_of(rule, before)
     if former is None:
         return False
-    if rule.code == _GROUNDS:
-        return not any(record.consultation_number for record in before.records)
     has_no_more = set(finding.parts) <= set(former.parts) and set(finding.lines) <= set(former.lines)
     return has_no_more and former.fill == finding.fill
 

@@ -33,6 +33,10 @@ _PUBLIC_BODY = re.compile(
     r"|(?:^|[都道府県区市町村])議会(?:事務局)?$"  # no 行政機関等, yet a recipient under 法第69条第2項第3号
 )
 _COMPANY = re.compile(r"会社|法人|組合|協会|協議会|機構|財団|事業者")
+# Words that no 行政機関等 has in its name. 独立行政法人, 一部事務組合 and 日本年金機構 have some of those above.
+_PRIVATE = re.compile(
+    r"会社|[(][株有][)]|(?:社会福祉|医療|学校|宗教|社団|財団|特定非営利活動|NPO)法人|協同組合|協議会|町会|町内会|自治会|民間"
+)
 
 
 def folded(text: str) -> str:
@@ -43,6 +47,11 @@ def folded(text: str) -> str:
 def is_no_item(text: str) -> bool:
     """Whether a folded entry of a list only says that there is none: 「なし」, 「受領する情報はない」, a dash."""
     return _NO_ITEM.fullmatch("".join(text.split()).rstrip("。.")) is not None
+
+
+def is_private_body(name: str) -> bool:
+    """Return whether a partner's name shows that it is a company or an association."""
+    return bool(_PRIVATE.search(folded(name)))
 
 
 def is_public_body(name: str) -> bool:

@@ -3,7 +3,6 @@
 from collections.abc import Iterator
 
 from nerima_core.common import municipality, regime
-from nerima_core.common.row_fields import date_in
 from nerima_core.common.wareki import format_date
 from nerima_core.organization.models import Department
 from registry.records.contracts.copied_terms import copied_term_remarks
@@ -28,7 +27,7 @@ from registry.records.states import UNDECIDED, Status
 
 def remarks(record: RecordVersion) -> list[str]:
     """Sentences to be shown beside the sheet."""
-    found = [*_withdrawn_consent(record), *_late_documents(record), *_of_the_grounds(record)]
+    found = [*_withdrawn_consent(record), *_of_the_grounds(record)]
     found += copied_term_remarks(record)
     if record.status in UNDECIDED and record.valid_from is None and not record.is_end:
         found += _denied_categories(record)
@@ -42,7 +41,7 @@ def remarks(record: RecordVersion) -> list[str]:
             found.append("相手方が未定です。決定後に、「相手方を登録」から名称を入力してください。")
         elif record.valid_from:
             found.append("相手方が未定です。決定後に、変更の案件を作成してください。")
-        else:
+        elif not questions()["undecided"].answer(record):
             found.append("相手方が未定です。名称は、決定後に登録します。")
     if getattr(record, "subcontracts", None) and questions()["subcontracting"].answer(record) == ["forbidden"]:
         found.append("再委託を「認めない」と回答していますが、再委託先が入力されています。どちらかを修正してください。")
@@ -98,8 +97,14 @@ def _of_the_grounds(record: RecordVersion) -> Iterator[str]:
 def _of_the_organs(record: RecordVersion) -> Iterator[str]:
     """法第69条第2項第2号 holds within one 実施機関, and 第3号 between two."""
     grounds, partner = getattr(record, "grounds", ()), "".join(getattr(record, "partner_name", "").split())
-    if ActGround.INTERNAL in grounds and BETWEEN_ORGANS in allowed_families(record):
-        yield BETWEEN_ORGANS.rule
+    if BETWEEN_ORGANS in allowed_families(record):
+        if not record.is_change:  # if either side could file it, the yearly figures could count it twice
+            yield (
+                "他の実施機関が保有する情報の利用は、内部での利用ではなく提供に当たります。"
+                "情報を保有する課が、外部提供記録票（法第69条第2項第3号など）を作成してください。"
+            )
+        elif ActGround.INTERNAL in grounds:
+            yield BETWEEN_ORGANS.rule
     if ActGround.PUBLIC_BODY in grounds and partner and _is_of_own_organ(partner, record.proposal.department):
         yield (
             "提供先が同じ実施機関の組織であれば、提供ではなく内部での利用に当たり、法第69条第2項第3号は根拠になりません。"
@@ -131,15 +136,3 @@ def _of_another_body(record: RecordVersion) -> Iterator[str]:
             f"病院・診療所が保有する情報の目的外利用は{rules.use_provision}、提供は同法第27条によります。"
             "他の課の情報を利用する場合は、その課の側の根拠（法第69条）を選択してください。"
         )
-
-
-def _late_documents(record: RecordVersion) -> Iterator[str]:
-    """A ground dated after the day from which it is said to hold (死産届: 事務連絡 of June, 適用日 in April)."""
-    starts, _ = kind_of(record).period(record)
-    for row in record.ground_documents:
-        dated = date_in(row, "dated").start
-        if dated is not None and starts is not None and dated > starts:
-            yield (
-                f"根拠文書「{row['subject']}」の日付（{format_date(dated)}）が、効力発生日（{format_date(starts)}）"
-                "より後です。遡及適用かどうか、確認してください。"
-            )

@@ -12,7 +12,13 @@ from nerima_core.web.forms import textarea_widget
 from registry.activities.kinds import ItemKind
 from registry.records.models import Criterion, Ground, Outsourcing, OutsourcingVersion, UseForm
 from registry.records.sheets.kinds import is_judged_by_act, kind_of
-from registry.records.sheets.legal_grounds import TO_THE_ASSEMBLY, families_by_body, families_of_kind, number_family
+from registry.records.sheets.legal_grounds import (
+    EXAMPLES,
+    TO_THE_ASSEMBLY,
+    families_by_body,
+    families_of_kind,
+    number_family,
+)
 from registry.records.sheets.regimes import CRITERIA_CLOSED
 
 BOTH_PERIODS = "期間と「以降継続」はどちらか一方のみ入力してください。"
@@ -23,7 +29,7 @@ PERIOD_NOTES = {
 }
 PERIOD_HELP = {
     "period_to": "この日を含みます。",
-    "continues_from": "期間を定めない場合は、期間の初日・末日を空欄にして、この欄に入力します。",
+    "continues_from": "末日を定めない場合は、期間の初日・末日を空欄にして、この欄のみ入力します。",
 }
 PARTNER_HELP = {
     "partner_name": "台帳にない名称は、受理されると相手方の台帳に登録されます。"
@@ -36,13 +42,16 @@ PARTNER_HELP = {
 
 
 class GroupedBoxes(forms.CheckboxSelectMultiple):
-    """Tick boxes in groups, numbered through, so that a link to the first one leads somewhere."""
+    """The grounds' tick boxes with examples, numbered through so that a link to the first one leads somewhere."""
+
+    option_template_name = "records/_ground.html"
 
     def optgroups(self, name: str, value: Any, attrs: Any = None) -> list[Any]:
         """Django's groups with the ids of a list without groups."""
         groups = super().optgroups(name, value, attrs)
         options = [option for _, group, _ in groups for option in group]
         for number, option in enumerate(options):
+            option["example"] = EXAMPLES.get(option["value"], "")
             if "id" in option["attrs"]:
                 option["attrs"]["id"] = f"{(attrs or {}).get('id', f'id_{name}')}_{number}"
         return groups

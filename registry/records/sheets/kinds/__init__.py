@@ -17,6 +17,7 @@ __all__ = [
     "RecordKind",
     "is_judged_by_act",
     "kind_of",
+    "record_name",
     "sheet_name",
 ]
 
@@ -30,9 +31,17 @@ def kind_of(record: RecordVersion) -> RecordKind:
     return _BY_MODEL[type(record)]
 
 
+def record_name(record: RecordVersion) -> str:
+    """Return what tells the record from others of its activity: its 件名, or else the activity with the other party."""
+    if subject := getattr(record, "subject", ""):
+        return str(subject)
+    other = getattr(record, "partner_name", "") or getattr(record, "providing_activity_name", "")
+    return f"{record}（{' '.join(other.split())}）" if other.strip() else str(record)
+
+
 def sheet_name(record: RecordVersion) -> str:
-    """「外部委託記録票「収納に関する業務」」: tells the sheets of one business apart."""
-    return f"{kind_of(record).label}「{record}」"
+    """Return the record's name for a message, such as 「外部委託記録票「納税通知書の印刷委託」」."""
+    return f"{kind_of(record).label}「{record_name(record)}」"
 
 
 def is_judged_by_act(record: RecordVersion) -> bool:

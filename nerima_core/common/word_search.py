@@ -15,8 +15,10 @@ from collections.abc import Callable, Iterable
 from functools import cache, lru_cache, reduce
 from itertools import chain
 from operator import or_
+from typing import NamedTuple
 
-from django.db.models import Q
+from django.db.models import F, Q
+from django.db.models.lookups import Contains
 
 from nerima_core.common.text import UNSEEN_RANGES, foldings, name_key
 
@@ -26,6 +28,18 @@ _GAP = f"[\t-\r \u00a0\u2000-\u200a\u2028\u2029\u3000{UNSEEN_RANGES}]*"
 _BLOCKS = (range(0x21, 0x3400), range(0xF900, 0x10000), range(0x1F100, 0x1F300), range(0x2F800, 0x2FA1E))
 
 
+class _Word(NamedTuple):
+    """The pattern of a word, and a letter that each of its spellings has, or ""."""
+
+    pattern: str
+    letter: str
+
+    def in_field(self, path: str) -> Q:
+        """Return the condition on a field. The letter comes first, because SQLite calls Python for a pattern."""
+        has_letter = Q(Contains(F(path), self.letter)) if self.letter else Q()
+        return has_letter & Q((f"{path}__regex", self.pattern))
+
+
 def contains_words(text: str, *places: str | Callable[[str], Q]) -> Q:
     """Return the condition that each word of `text` occurs in one of `places`.
 
@@ -33,28 +47,32 @@ def contains_words(text: str, *places: str | Callable[[str], Q]) -> Q:
     lookup and returns a condition.
     """
     found = Q()
-    for pattern in _patterns(text):
-        found &= reduce(or_, (one(pattern) if callable(one) else Q((f"{one}__regex", pattern)) for one in places))
+    for word in _words(text):
+        found &= reduce(or_, (place(word.pattern) if callable(place) else word.in_field(place) for place in places))
     return found
 
 
 def has_words(text: str, *values: object) -> bool:
     """Return whether each word of `text` occurs in one of `values`. This is `contains_words` for loaded rows."""
-    return all(any(re.search(pattern, str(one)) for one in values if one is not None) for pattern in _patterns(text))
+    texts = [str(value) for value in values if value is not None]
+    return all(any(re.search(word.pattern, searched) for searched in texts) for word in _words(text))
 
 
 @lru_cache(maxsize=64)
-def _patterns(text: str) -> tuple[str, ...]:
+def _words(text: str) -> tuple[_Word, ...]:
     # Cut again after folding, because one character can become eighteen.
     keys = " ".join(map(name_key, text[:MAX_LENGTH].replace("\0", " ").split()))[:MAX_LENGTH]
-    return tuple(map(_word_pattern, dict.fromkeys(keys.split())))
+    return tuple(map(_word, dict.fromkeys(keys.split())))
 
 
-def _word_pattern(key: str) -> str:
-    """Return the pattern of all spellings of a folded word, also of one that is part of a ligature: 株 in ㈱."""
-    pattern = _GAP.join(map(_part_pattern, _parts().findall(key)))
-    around = [one for longer, found in _spellings().items() if key in longer and key != longer for one in found]
-    return f"{pattern}|{_any_of(around)}" if around else pattern
+def _word(key: str) -> _Word:
+    """Return all spellings of a folded word, also of one that is part of a ligature: 株 in ㈱."""
+    parts = _parts().findall(key)
+    pattern = _GAP.join(map(_part_pattern, parts))
+    if around := [sign for run, signs in _spellings().items() if key in run and key != run for sign in signs]:
+        return _Word(f"{pattern}|{_any_of(around)}", "")
+    plain = (part for part in parts if len(unicodedata.normalize("NFD", part)) == 1 and part not in _spellings())
+    return _Word(pattern, next(plain, ""))
 
 
 def _part_pattern(part: str) -> str:

@@ -119,12 +119,14 @@ class ReadOnlyAdmin(RowLinksAdmin):
 
     def get_search_results(self, request: HttpRequest, queryset: QuerySet, search_term: str) -> tuple[QuerySet, bool]:
         """Search as the staff lists do. Each word has its own subquery, so it may match another related row."""
-        found, fields = queryset, self.get_search_fields(request)
+        found = queryset
+        if not (fields := self.get_search_fields(request)):
+            return found, False
         words = list(smart_split(search_term))
         if len(words) > MOST_WORDS:
             self.message_user(request, f"検索できる語句は{MOST_WORDS}語までです。語句を減らしてください。", "error")
             return queryset.none(), False
-        for word in words if fields else ():
+        for word in words:
             matching = self.model._base_manager.filter(contains_words(joined_phrase(word), *fields))
             found = found.filter(pk__in=matching.values("pk"))
         return found, False

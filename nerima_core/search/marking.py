@@ -156,7 +156,9 @@ def _places(text: str, phrases: Sequence[str]) -> list[tuple[int, int]]:
     long = _long(*folded)
     found = []
     for phrase in phrases:
-        words, origins = folded if phrase in folded[0] else long if phrase in long[0] else _unspaced(*folded)
+        words, origins = folded if phrase in folded[0] else long
+        if phrase not in words:
+            words, origins = _unspaced(*folded)
         at = words.find(phrase)
         while at >= 0:
             found.append((origins[at][0], origins[at + len(phrase) - 1][1]))

@@ -127,6 +127,7 @@ register(
         "決定の理由を入力するときに選択する文例です。",
         ["title", "ground"],
         search=("title", "text"),
+        natural_key=["ground", "title"],
     ),
     Master(
         "counting-policies",

@@ -14,6 +14,7 @@ register(
         search=("text",),
         effects=on_cases(Audit.objects.all(), lambda item: in_period("held_on", item), apart_from=["register"]),
         series=["mark"],
+        natural_key=["mark"],
     ),
     Master(
         "training-kinds",

@@ -13,6 +13,7 @@ register(
         "各課が自己点検で回答する項目です。変更は、回答を保存していない課に適用されます。",
         ["text", "register", "position"],
         search=("text",),
+        natural_key=["text"],
     ),
     Master(
         "logged-systems",

@@ -43,5 +43,6 @@ register(
         "文書の保存年限の区分です。",
         ["name", "years"],
         can_change=False,
+        natural_key=["name"],
     ),
 )

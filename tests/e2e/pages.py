@@ -786,6 +786,8 @@ def of_the_admin():
         # Files and surveys are no business of the administrator.
         reader = "kanri" if rules.may(person("kanri"), table.view_action) else "kokai-tanto"
         found.append(Page(f"{name}_changelist", reader))
+        if model._meta.model_name == "phrase":  # the masters that can be imported share this page
+            found.append(Page(f"{name}_import", reader))
         rows = model.objects.all()
         if table.view_action != "admin":
             rows = rules.permitted(rows, person(reader), table.view_action)

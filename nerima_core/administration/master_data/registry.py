@@ -86,6 +86,7 @@ class Master:
     fallbacks    returns the texts that apply on a day in place of empty fields
     may_stay_undecided  whether the first row may leave its yes/no questions unanswered
     occasions    the events that call for changing this master
+    natural_key  the fields that identify a row in any municipality; with them, the admin exports and imports the rows
     """
 
     code: str
@@ -119,6 +120,7 @@ class Master:
     fallbacks: Callable[[date], Mapping[str, str]] | None = None
     may_stay_undecided: bool = False
     occasions: Sequence[Occasion] = ()
+    natural_key: Sequence[str] = ()
 
     @property
     def title(self) -> str:
@@ -162,6 +164,11 @@ class Master:
     def list_url(self) -> str:
         """The URL of the list of the master's rows."""
         return reverse("master_rows", args=[self.code])
+
+    @property
+    def admin_url(self) -> str:
+        """The URL of the master's list in the admin."""
+        return reverse(f"admin:{self.model._meta.app_label}_{self.model._meta.model_name}_changelist")
 
     @property
     def index_url(self) -> str:

@@ -6,13 +6,11 @@ from typing import Any
 
 from django.contrib.admin.utils import NotRelationField, get_fields_from_path
 from django.core.exceptions import FieldDoesNotExist
-from django.db.models import CharField, F, Field, Model, QuerySet, Subquery, TextField
+from django.db.models import BooleanField, CharField, F, Field, Model, QuerySet, Subquery, TextField
 from django.http import HttpRequest
 from django.utils import timezone
 
-from nerima_core.common import wareki
 from nerima_core.history.changes import UNLISTED_FIELDS
-from nerima_core.history.versions import in_force_on
 from nerima_core.organization.admin_base import ReadOnlyAdmin, text_cell
 from nerima_core.organization.models import User
 from nerima_core.web.columns import Column
@@ -55,18 +53,6 @@ class ListAdmin(ReadOnlyAdmin):
         texts = [path for path, one in fields.items() if isinstance(one, CharField | TextField) and not one.choices]
         return [*self.search_fields, *texts]
 
-    def get_search_results(self, request: HttpRequest, queryset: QuerySet, search_term: str) -> tuple[QuerySet, bool]:
-        """Search as usual and, if the term is a single date, also return the versions in force on that day.
-
-        The date search applies only if `list_display` has `valid_from`.
-        """
-        found, has_duplicates = super().get_search_results(request, queryset, search_term)
-        with suppress(wareki.DateTextError):
-            typed = wareki.parse(search_term)
-            if "valid_from" in self.list_display and typed.start and typed.start == typed.end:
-                found |= queryset.filter(in_force_on(typed.start), valid_from__isnull=False)
-        return found, has_duplicates
-
     def get_fieldsets(self, request: HttpRequest, obj: Model | None = None) -> list[Any]:
         fields = [one.name for one in self.opts.concrete_fields if one.editable and not one.primary_key]
         left, fieldsets = [name for name in fields if name not in {*_INTERNAL, *(self.exclude or ())}], []
@@ -94,6 +80,12 @@ class VersionAdmin(ListAdmin):
         if url and first_day and (row.serializable_value("valid_to") or first_day > timezone.localdate()):
             return f"{url}?as_of={first_day.isoformat()}"
         return url
+
+
+def choice_fields(model: type[Model], names: Sequence[str]) -> list[str]:
+    """Return those of the fields `names` that hold a choice or yes and no, for `list_filter`."""
+    fields = [field for field in model._meta.concrete_fields if field.name in names]
+    return [field.name for field in fields if field.choices or isinstance(field, BooleanField)]
 
 
 def column_cell(model: type[Model], column: Column) -> Callable[[Model], str]:

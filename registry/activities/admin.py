@@ -6,8 +6,9 @@ from django.contrib import admin
 from django.db.models import OuterRef, QuerySet
 
 from nerima_core.web.columns import Column
-from nerima_core.web.list_admin import ListAdmin, VersionAdmin
+from nerima_core.web.list_admin import ListAdmin, VersionAdmin, choice_fields
 from nerima_core.web.register_admin import RegisterAdminMixin
+from nerima_core.web.version_admin import RegisterVersionAdmin
 from registry.activities.custom_fields.lists import CustomFieldsAdmin
 from registry.activities.models import Activity, ActivityScan, ActivityVersion, CollectingForm
 from registry.activities.services import EDITABLE
@@ -31,12 +32,14 @@ class ActivityAdmin(RegisterAdminMixin, ListAdmin):
 
 
 @admin.register(ActivityVersion)
-class ActivityVersionAdmin(RegisterAdminMixin, CustomFieldsAdmin, VersionAdmin):
+class ActivityVersionAdmin(RegisterAdminMixin, CustomFieldsAdmin, RegisterVersionAdmin, VersionAdmin):
     """業務登録."""
 
     register, batch, print_route = "registry", BATCH, BATCH.action
+    identity = "activity"
+    lookup = "activity__versions"
     list_display = ["name", "number_as_printed", "department", "status", "valid_from", "valid_to"]
-    list_filter = ["status"]
+    list_filter = ["status", *choice_fields(ActivityVersion, EDITABLE)]
     search_fields = ["activity__number", "department__name"]
     sections = [("業務登録票", ["department", *EDITABLE])]
     staff_page = ("view_activity", "activity_id")

@@ -7,8 +7,9 @@ from django.db.models import OuterRef, QuerySet
 
 from nerima_core.organization import rules
 from nerima_core.web.columns import Column
-from nerima_core.web.list_admin import ListAdmin, VersionAdmin
+from nerima_core.web.list_admin import ListAdmin, VersionAdmin, choice_fields
 from nerima_core.web.register_admin import RegisterAdminMixin
+from nerima_core.web.version_admin import RegisterVersionAdmin
 from registry.activities.custom_fields.lists import CustomFieldsAdmin
 from registry.file_register.forms import SECTIONS
 from registry.file_register.models import (
@@ -23,12 +24,14 @@ from registry.file_register.sheets import BATCH
 
 
 @admin.register(PersonalFileVersion)
-class PersonalFileVersionAdmin(RegisterAdminMixin, CustomFieldsAdmin, VersionAdmin):
+class PersonalFileVersionAdmin(RegisterAdminMixin, CustomFieldsAdmin, RegisterVersionAdmin, VersionAdmin):
     """個人情報ファイルの登録."""
 
     register, batch, print_route = "files", BATCH, BATCH.action
+    identity = "file"
+    lookup = "file__versions"
     list_display = ["name", "department", "status", "valid_from", "valid_to"]
-    list_filter = ["status"]
+    list_filter = ["status", *choice_fields(PersonalFileVersion, [name for _, names in SECTIONS for name in names])]
     search_fields = ["department__name"]
     sections, exclude = SECTIONS, ["file"]
     staff_page = ("view_personalfile", "file_id")

@@ -4,11 +4,14 @@ from typing import Any
 
 from django.contrib import admin
 from django.db.models import Q, QuerySet
+from django.http import HttpRequest
 from django.urls import reverse
 
 from nerima_core.organization.admin_filters import SectionFilter
 from nerima_core.web.list_admin import ListAdmin
 from nerima_core.web.register_admin import RegisterAdminMixin
+from nerima_core.web.version_admin import RegisterVersionAdmin
+from registry.records.admin_filters import filters_of
 from registry.records.contracts.views.partners import PartnerListView
 from registry.records.importing.registration import RECORD_RESOURCES
 from registry.records.models import (
@@ -28,14 +31,16 @@ from registry.records.surveys.views.surveys import SurveyListView
 _BUSINESS = ("業務・所管課・責任者", ["activity", "activity_number", "department_name", "activity_name", "responsible"])
 
 
-class RecordAdmin(RegisterAdminMixin, ListAdmin):
+class RecordAdmin(RegisterAdminMixin, RegisterVersionAdmin):
     """記録票: every version, so with its state and when it is in force."""
 
     list_display = ["status", "valid_from", "valid_to"]
-    list_filter = ["status", "route"]
     list_select_related = ["activity"]
     print_route = "print_record"
     kind: Any
+
+    def get_list_filter(self, request: HttpRequest) -> list[object]:
+        return [*super().get_list_filter(request), *filters_of(self.kind), "status", "route"]
 
     def get_print_link(self, row: Any) -> tuple[str, str]:
         """The route names the kind."""
@@ -50,6 +55,8 @@ for code, resource in RECORD_RESOURCES.items():
         kind=kind,
         register=code,
         batch=BATCHES[kind.code],
+        identity=kind.identity,
+        lookup=f"{kind.identity}__versions",
         exclude=[kind.identity],
         columns=COLUMNS[kind.code],
         search_fields=[name for name in ("activity_number", "subject", "work") if name in kind.editable],

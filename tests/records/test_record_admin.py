@@ -14,6 +14,7 @@ from tests.wards import shared
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 TABLES = {LINKAGE: "linkageversion", OUT_OF_PURPOSE: "outofpurposeuseversion"}
+EVERY = {"state": "all"}
 
 
 @pytest.fixture
@@ -38,13 +39,13 @@ def page(name, table, row):
 
 def print_all(client, *records):
     sent = {"action": "print_sheets", "_selected_action": [record.pk for record in records]}
-    return client.post(listing("linkageversion"), sent, follow=True)
+    return client.post(listing("linkageversion") + "?state=all", sent, follow=True)
 
 
 @pytest.mark.parametrize("kind", TABLES)
 def test_an_administrator_finds_no_draft_of_a_department(kind, sign_in):
     record, client = the_record(draft(kind)), sign_in(person(Role.ADMIN))
-    assert list(client.get(listing(TABLES[kind])).context["cl"].queryset) == []
+    assert list(client.get(listing(TABLES[kind]), EVERY).context["cl"].queryset) == []
     for name in ("change", "history"):
         assert client.get(page(name, TABLES[kind], record)).status_code == 302
 
@@ -87,7 +88,7 @@ class TestWithADraft:
         user = person(Role.ADMIN)
         AssignmentFactory(user=user, department=own.proposal.department, role=Role.CLERK)
         client = sign_in(user)
-        assert list(client.get(listing("linkageversion")).context["cl"].queryset) == [own]
+        assert list(client.get(listing("linkageversion"), EVERY).context["cl"].queryset) == [own]
         assert print_all(client, own)["Content-Type"] == "application/pdf"
         assert print_all(client, other)["Content-Type"] != "application/pdf"
 

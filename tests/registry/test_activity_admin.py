@@ -35,8 +35,9 @@ def test_shows_an_administrator_no_draft_of_a_department_and_the_office_every_on
     version = activity_draft(department)
     row = version if table == "activityversion" else version.activity
     listing = reverse(f"admin:registry_{table}_changelist")
-    assert list(sign_in(person(Role.ADMIN)).get(listing).context["cl"].queryset) == []
-    assert list(sign_in(person(Role.OFFICE)).get(listing).context["cl"].queryset) == [row]
+    every = "?state=all" if table == "activityversion" else ""
+    assert list(sign_in(person(Role.ADMIN)).get(listing + every).context["cl"].queryset) == []
+    assert list(sign_in(person(Role.OFFICE)).get(listing + every).context["cl"].queryset) == [row]
 
 
 def test_shows_the_trail_of_a_row(department, sign_in):

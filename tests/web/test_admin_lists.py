@@ -106,7 +106,7 @@ def test_every_list_of_a_departments_rows_filters_by_it():
             assert list(response.context["cl"].queryset) == [], model
             assert f'value="{newcomer.pk}" selected' in response.text, model
     record = LinkageVersion.objects.first()
-    assert record in listed(client, LinkageVersion, section=record.owner.pk)
+    assert record in listed(client, LinkageVersion, section=record.owner.pk, state="all")
     item = AgendaItem.objects.filter(proposal__isnull=False).first()
     assert listed(client, Meeting, section=item.proposal.owner.pk).count(item.meeting) == 1
 

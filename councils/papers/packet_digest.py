@@ -81,6 +81,7 @@ def _paper(row: MeetingPaper) -> list[object]:
     if (paper := row.paper) is not None:
         texts = {one.key: (one.text, paper.marks_changes and one.baseline_text) for one in paper.sections.all()}
         found += [paper.title, paper.layout_code, paper.heading_choices, paper.baseline_name, texts]
+        found += paper.flow_steps
     elif row.item.amendment is not None and not row.text and row.file is None:
         found.append(amendment.values(row.item.amendment))
     return found

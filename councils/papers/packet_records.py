@@ -9,7 +9,7 @@ from councils.agenda.agenda import Line
 from councils.models import AgendaItem, BlockKind, Meeting, MeetingPaper
 from nerima_core.printing import sheets
 from registry.records.models import RecordVersion
-from registry.records.papers.packet import records_of
+from registry.records.papers.explained_records import records_of
 from registry.records.papers.sheets import PAPER
 from registry.records.states import Route
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from django.db.models import OuterRef, Subquery
+from django.db.models import OuterRef, Q, Subquery
 from django.urls import reverse
 from django.utils import timezone
 
@@ -19,6 +19,7 @@ from nerima_core.files.gate.services import FileHeld
 from nerima_core.history.fact_snapshots import REFRESH, summary
 from nerima_core.web.blockers import Blocker
 from registry.records.models import PaperAttachment
+from registry.records.models.papers import FIGURE_WORD
 from registry.records.register import facts
 from registry.records.sheets.kinds import KINDS, sheet_name
 from registry.records.states import SETTLED, UNDECIDED, Status
@@ -27,6 +28,7 @@ from registry.records.states import SETTLED, UNDECIDED, Status
 _TAKEN = {"accepted", "scheduled", Status.DECIDED, Status.REPORTED, Status.NOTIFIED}
 # What is missing is worth asking until the meeting is over; afterwards the paper is what it was.
 UNDER_WAY = {MeetingStatus.PREPARING, MeetingStatus.CONVENED, MeetingStatus.OPEN}
+_FIGURE = Q(attachment__name__contains=FIGURE_WORD, in_text=False)
 
 
 def remarks(meeting: Meeting, parts: Sequence[Part]) -> list[Blocker]:
@@ -42,7 +44,7 @@ def remarks(meeting: Meeting, parts: Sequence[Part]) -> list[Blocker]:
 @request_cached
 def _papers(meeting: Meeting) -> list[MeetingPaper]:
     rows = meeting.papers.filter(is_removed=False).select_related("paper__proposal", "item")
-    return list(rows.annotate(empty_attachment=_empty_attachment()))
+    return list(rows.annotate(empty_attachment=_empty_attachment(~_FIGURE), empty_figure=_empty_attachment(_FIGURE)))
 
 
 @request_cached
@@ -148,16 +150,17 @@ def unfinished_papers(papers: Sequence[MeetingPaper]) -> Iterator[Blocker]:
             yield Blocker(words, reverse("view_proposal", args=[proposal.pk]))
 
 
-def _empty_attachment() -> Subquery:
+def _empty_attachment(which: Q) -> Subquery:
     """Select the first attachment that a paper names and the packet could not print."""
     lines = PaperAttachment.objects.in_use().filter(paper=OuterRef("paper"), is_omitted=False)
-    empty = lines.filter(attachment__text="", attachment__file=None)
+    empty = lines.filter(which, attachment__text="", attachment__file=None)
     return Subquery(empty.exclude(attachment__name__regex="記録票(（案）)?$").values("attachment__name")[:1])
 
 
 def _without_attachment(papers: Sequence[MeetingPaper]) -> Iterator[Blocker]:
     for row in papers:
-        name = getattr(row, "empty_attachment", None)
+        is_drawn = row.paper is not None and row.paper.draws_figure
+        name = (None if is_drawn else getattr(row, "empty_figure", None)) or getattr(row, "empty_attachment", None)
         if name and row.paper:
             words = f"{row.label}の添付資料「{name}」は、内容がありません（資料一式に入りません）。"
             yield Blocker(words, row.paper.get_absolute_url())

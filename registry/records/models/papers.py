@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 
 from django.db import models
-from django.db.models import Exists, OuterRef, Q
+from django.db.models import Exists, F, OuterRef, Q
 from django.utils.text import Truncator
 
 from nerima_core.common.detail_urls import HasPage
@@ -138,6 +138,12 @@ class PaperSection(TrackedModel):
     def is_outdated(self) -> bool:
         """Whether the records have changed since somebody reworded it."""
         return self.sheet_text not in (None, self.text, self.seen_sheet_text)
+
+    @classmethod
+    def any_outdated(cls) -> Exists:
+        """Return an annotation for papers: whether one of a paper's sections `is_outdated`."""
+        rows = cls.objects.filter(paper=OuterRef("pk"), sheet_text__isnull=False)
+        return Exists(rows.exclude(sheet_text=F("text")).exclude(sheet_text=F("seen_sheet_text")))
 
 
 class Side(models.TextChoices):

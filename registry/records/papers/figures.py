@@ -18,17 +18,30 @@ MOST_POINTS = 2000  # on the longer side: 300 dpi over the width of the paper
 
 def figures_on_screen(paper: Paper, texts: Mapping[str, str]) -> dict[str, str]:
     """The pictures that the texts name, at the addresses at which a reader of the paper may fetch them."""
-    return {name: reverse("download_file", args=[stored.pk]) for name, stored in _named(paper, texts).items()}
+    return {name: screen_address(stored) for name, stored in _named(paper, texts).items()}
 
 
 def figures_in_print(paper: Paper, texts: Mapping[str, str]) -> dict[str, str]:
     """The same, as a print or Word is given them (`pictures`)."""
-    return {name: PICTURE + stored.digest for name, stored in _named(paper, texts).items()}
+    return {name: print_address(stored) for name, stored in _named(paper, texts).items()}
 
 
 def pictures(paper: Paper, texts: Mapping[str, str]) -> dict[str, bytes]:
     """{digest: content}: what the addresses of `figures_in_print` stand for."""
     return {stored.digest: for_print(stored) for stored in _named(paper, texts).values()}
+
+
+def is_picture(stored: StoredFile) -> bool:
+    """Return whether the file is a picture that has not been destroyed."""
+    return stored.type in (FileType.PNG, FileType.JPEG) and stored.discarded_at is None
+
+
+def screen_address(stored: StoredFile) -> str:
+    return reverse("download_file", args=[stored.pk])
+
+
+def print_address(stored: StoredFile) -> str:
+    return PICTURE + stored.digest
 
 
 def for_print(stored: StoredFile) -> bytes:

@@ -16,11 +16,13 @@ from nerima_core.printing.prose.paste_cleanup import clean
 from nerima_core.printing.prose.typesetting import typeset_blocks
 from nerima_core.printing.render_pool import RenderJob
 from registry.records.models import Attachment, Paper, PaperAttachment, RecordVersion
+from registry.records.papers.explained_records import records_of
 from registry.records.papers.figures import for_print
+from registry.records.papers.flows import FlowPage, figure_line, picture_of
 from registry.records.papers.sheets import CHECKLIST, PAPER
 from registry.records.proposals.presenting import baseline_of
 from registry.records.register.superseded import filed_against
-from registry.records.sheets.kinds import KINDS, kind_of
+from registry.records.sheets.kinds import kind_of
 from registry.records.states import Status
 
 DISCARDED = "保存年限が経過したため、廃棄しました。"
@@ -92,21 +94,6 @@ def _rendered(found: Sequence[_Own | PdfPart], allow_missing: bool, render: Rend
     return parts
 
 
-def records_of(paper: Paper, wording: Mapping[str, Any]) -> list[RecordVersion]:
-    """The 記録票 that the paper speaks of: those of its kinds; of several papers of one kind, those that it names."""
-    kinds = [KINDS[code] for code in wording.get("records", ())]
-    records = [record for record in paper.proposal.records() if kind_of(record) in kinds]
-    beside = [one for one in paper.proposal.papers.in_use() if one.layout_code == paper.layout_code]
-    if len(beside) < 2:
-        return records
-    texts = {one.pk: "".join([one.title, *one.sections.values_list("text", flat=True)]) for one in beside}
-    named = [record for record in records if _names(texts[paper.pk], record)]
-    if paper.pk == beside[0].pk:
-        # What no paper names stays with the first.
-        return [record for record in records if record in named or not any(_names(t, record) for t in texts.values())]
-    return named
-
-
 def shared_with(paper: Paper) -> dict[int, Paper]:
     """The attachments that an earlier paper of the file has already: {attachment: that paper}; one query."""
     before = PaperAttachment.objects.in_use().filter(
@@ -119,20 +106,21 @@ def shared_with(paper: Paper) -> dict[int, Paper]:
     return found
 
 
-def _names(text: str, record: RecordVersion) -> bool:
-    return bool(record.activity_name.strip()) and record.activity_name.strip() in text
-
-
 def _parts(
     paper: Paper, today: date, printed: dict[str, str], words: str, marks_changes: bool
 ) -> Iterator[_Own | PdfPart]:
     sheet = sheets.get(PAPER)
     layout = sheets.layout_for(sheet, paper, today=today)
-    fragment = sheets.render_fragment(sheet, sheet.values(paper), layout)
-    yield _Own(str(paper), fragment, output.pictures_of(sheet, paper))
+    values, pictures = sheet.values(paper), output.pictures_of(sheet, paper)
+    # The workflow is bound apart from the paper, so that it can follow a figure that is attached as a PDF.
+    yield _Own(str(paper), sheets.render_fragment(sheet, {**values, "flows": ()}, layout), pictures)
+    flows = [_flow(page, pictures) for page in values["flows"]]
+    figure = figure_line(paper)
+    if figure is None or figure.in_text:
+        yield from flows
     if layout.wording.get("binds_checklists"):
         yield from _checklists(paper, today)
-    yield from _attached(paper, printed, words)
+    yield from _attached(paper, printed, words, figure, flows)
     records = records_of(paper, layout.wording)
     for number, record in enumerate(records, start=1):
         yield _record(record, today, f"記録票{number}-" if len(records) > 1 else "記録票-", marks_changes)
@@ -146,7 +134,14 @@ def _checklists(paper: Paper, today: date) -> Iterator[_Own]:
         yield _Own(layout.title, sheets.render_fragment(sheet, sheet.values(checklist), layout), {}, f"別紙{number}-")
 
 
-def _attached(paper: Paper, printed: dict[str, str], words: str) -> Iterator[_Own | PdfPart]:
+def _flow(page: FlowPage, pictures: Mapping[str, bytes]) -> _Own:
+    return _Own(page.title, render_to_string("records/_sheet_flow.html", {"page": page}), pictures, "流れ-")
+
+
+def _attached(
+    paper: Paper, printed: dict[str, str], words: str, figure: PaperAttachment | None, flows: Sequence[_Own]
+) -> Iterator[_Own | PdfPart]:
+    """The attachments in their order, with the `flows` at the place of their `figure`, which is never omitted."""
     lines = paper.attachments.in_use().filter(is_omitted=False, in_text=False).select_related("attachment__file")
     lines = [line for line in lines if not line.attachment.is_record]  # those follow as sheets
     earlier = {pk: f"「{other}」" for pk, other in shared_with(paper).items()}
@@ -157,9 +152,14 @@ def _attached(paper: Paper, printed: dict[str, str], words: str) -> Iterator[_Ow
                 earlier[line.attachment_id] = printed[stored.digest]
             else:
                 printed[stored.digest] = words or f"「{paper}」"
+    if figure is not None:
+        earlier.pop(figure.attachment_id, None)
     for number, line in enumerate(lines, start=1):
-        if line.attachment_id not in earlier:
+        is_above_steps = line == figure and picture_of(figure) is not None
+        if line.attachment_id not in earlier and not is_above_steps:
             yield from _attachment(line.attachment, f"添付{number}-")
+        if line == figure:
+            yield from flows
     omitted = [(earlier[line.attachment_id], line.attachment) for line in lines if line.attachment_id in earlier]
     if omitted:
         yield _omission(omitted)

@@ -1,11 +1,16 @@
-"""Prefills a new paper (資料) from the sheets (記録票) of its proposal."""
+"""Words the sections of a paper (資料) that say what the sheets (記録票) of its proposal say."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
+from nerima_core.common.row_fields import date_in
 from nerima_core.common.wareki import format_date
+from nerima_core.printing.models import SheetLayout
+from nerima_core.printing.prose.paste_cleanup import clean
 from registry.activities.kinds import ItemKind
-from registry.records.models import RecordVersion
-from registry.records.models.parts import WithGrounds
+from registry.records.models import Proposal, RecordVersion, UseForm
+from registry.records.models.parts import GROUND_CODES, WithGrounds
+from registry.records.papers.layouts import first_texts
+from registry.records.papers.measure_texts import measure_texts
 from registry.records.sheets.kinds import PROVISION, kind_of
 from registry.records.sheets.values import written
 
@@ -28,10 +33,27 @@ _FIELDS = {
 _PROVISION_FIELDS = _FIELDS | {"using": ("partner_name",), "providing": ("department_name",)}
 # Layouts ending in "-sheet" need the activity's name instead of the subject, and the reason without its legal ground.
 _SHEET_FIELDS = {"name": ("activity_name",), "reason": ("purpose",)}
+_FOLLOWING = {*_PROVISION_FIELDS, *_SHEET_FIELDS, "partner", "method"}
+
+
+def sheet_texts(layout: SheetLayout, proposal: Proposal, records: Sequence[RecordVersion]) -> dict[str, str]:
+    """Return, by key, the text of each section in which the proposal or its `records` (記録票) have a say.
+
+    A section for which they have nothing yet gets the layout's first words.
+    """
+    texts = first_texts(layout.wording, proposal)
+    found = {}
+    for section in layout.wording["sections"]:
+        key = section["key"]
+        if not section.get("default") and (key in _FOLLOWING or section.get("fill")):
+            found[key] = text_from_sheets(key, section.get("starter", ""), layout.code, records) or texts[key]
+    own_sheets = [record for record in records if kind_of(record).code in layout.code]
+    found |= measure_texts(layout.wording, texts, own_sheets)
+    return {key: clean(text) for key, text in found.items()}
 
 
 def text_from_sheets(key: str, starter: str, layout_code: str, records: Sequence[RecordVersion]) -> str:
-    """Return the initial text of a meeting paper's section `key`, taken from the proposal's `records` (記録票).
+    """Return the text of a meeting paper's section `key`, taken from the proposal's `records` (記録票).
 
     The text is put under the headings in `starter`. Returns "" if the records have nothing that fits those headings.
     """
@@ -46,6 +68,10 @@ def text_from_sheets(key: str, starter: str, layout_code: str, records: Sequence
     elif key == "items" and "criterion" in layout_code:
         used = (_items_used(one) for one in sheets if isinstance(one, WithGrounds))
         parts = ["\n".join(dict.fromkeys(filter(None, used)))]
+    elif key == "reason" and "criterion" in layout_code and not starter:
+        parts = ["\n".join(dict.fromkeys(line for one in sheets for line in _reason_lines(one) if line))]
+    elif key == "method":
+        parts = ["\n".join(dict.fromkeys(filter(None, map(_use_forms, sheets))))]
     elif key == "partner":
         partners = (
             f"{_first_filled_values([sheet], ['partner_name'])}\n{_first_filled_values([sheet], ['partner_address'])}"
@@ -84,6 +110,30 @@ def _items_used(sheet: WithGrounds) -> str:
     """
     kinds = [ItemKind(code).short for code in sheet.kinds if code != ItemKind.OTHER]
     return getattr(sheet, "items", "") or "、".join(filter(None, [*kinds, sheet.kinds_other]))
+
+
+def _reason_lines(sheet: RecordVersion) -> list[str]:
+    """Return the lines that say why a record's data is used or provided: its purpose, reason, grounds and documents."""
+    if not isinstance(sheet, WithGrounds):
+        return []
+    grounds = [GROUND_CODES["grounds"].get(code, code) for code in sheet.grounds]
+    cited = [*grounds, sheet.ground_law, *map(_citation, sheet.ground_documents)]
+    listed = [f"・{line}" for line in cited if line]
+    return [sheet.purpose, sheet.ground_reason, "【根拠】" if listed else "", *listed]
+
+
+def _citation(document: Mapping[str, str]) -> str:
+    """Return a document as it is cited, such as 令和2年11月20日付 子母発1120第1号 厚生労働省「…について」."""
+    day = written(date_in(document, "dated"))
+    source = " ".join(filter(None, [day and f"{day}付", document.get("number"), document.get("issued_by")]))
+    return f"{source}「{document['subject']}」{document.get('article', '')}"
+
+
+def _use_forms(sheet: RecordVersion) -> str:
+    if not isinstance(sheet, WithGrounds):
+        return ""
+    forms = [UseForm(code).label for code in sheet.use_forms if code != UseForm.OTHER]
+    return "、".join(filter(None, [*forms, sheet.use_forms_other]))
 
 
 def _first_filled_values(sheets: Sequence[RecordVersion], fields: Sequence[str]) -> str:

@@ -12,7 +12,15 @@ from nerima_core.printing.sheets import Sheet, layout_for
 from registry.records.models import Checklist, Paper
 from registry.records.papers.checklists import former_items
 from registry.records.papers.composing import compose
-from registry.records.papers.figures import figures_in_print, figures_on_screen, pictures
+from registry.records.papers.figures import (
+    figures_in_print,
+    figures_on_screen,
+    for_print,
+    pictures,
+    print_address,
+    screen_address,
+)
+from registry.records.papers.flows import figure_line, flow_pages, picture_of
 
 PAPER, CHECKLIST = "paper", "checklist"
 PAPER_FAMILY, CHECKLIST_FAMILY = "paper-", "checklist-"
@@ -26,13 +34,24 @@ def layout_of(paper: Paper) -> SheetLayout:
 def paper_values(paper: Paper) -> Mapping[str, Any]:
     """The values of a paper (keys: records.papers.composing.compose) for a screen; sections at hand, or one query."""
     values = _values(paper)
-    return {**values, "figures": figures_on_screen(paper, values["sections"])}
+    return {
+        **values,
+        "figures": figures_on_screen(paper, values["sections"]),
+        "flows": flow_pages(paper, screen_address),
+    }
 
 
 def printed_values(paper: Paper) -> Mapping[str, Any]:
     """The same for a print and for Word, which are given the pictures themselves."""
     values = _values(paper)
-    return {**values, "figures": figures_in_print(paper, values["sections"])}
+    return {**values, "figures": figures_in_print(paper, values["sections"]), "flows": flow_pages(paper, print_address)}
+
+
+def _pictures(paper: Paper) -> dict[str, bytes]:
+    found = pictures(paper, _values(paper)["sections"])
+    if stored := picture_of(figure_line(paper)):
+        found[stored.digest] = for_print(stored)
+    return found
 
 
 def _values(paper: Paper) -> dict[str, Any]:
@@ -52,7 +71,7 @@ def paper_context(
     values: Mapping[str, Any], layout: Mapping[str, Any], baseline: Mapping[str, Any] | None = None
 ) -> dict[str, Any]:
     """The template's context."""
-    return {"paper": compose(values, layout, baseline)}
+    return {"paper": compose(values, layout, baseline), "flows": values.get("flows", ())}
 
 
 def checklist_values(checklist: Checklist) -> Mapping[str, Any]:
@@ -112,7 +131,7 @@ PAPER_SHEET = Sheet(
         Paper.objects.in_use().select_related("proposal__department__parent__parent").prefetch_related("sections")
     ),
     values=printed_values,
-    pictures=lambda paper: pictures(paper, _values(paper)["sections"]),
+    pictures=_pictures,
     context=paper_context,
     form_date=_form_date,
     label=str,

@@ -13,12 +13,16 @@ from nerima_core.common.wareki import format_date
 from nerima_core.organization.models import User
 from nerima_core.printing.models import SheetLayout
 from nerima_core.printing.printable_forms import PrintedTextForm
+from nerima_core.printing.prose.paste_cleanup import clean
 from registry.records.models import Paper, PaperSection
 from registry.records.papers.composing import heading_of, number_of
 from registry.records.papers.copying import papers_to_copy
+from registry.records.papers.flows import with_figure_listed
+from registry.records.papers.layouts import sections_of
 from registry.records.papers.services.papers import PaperEntry
 
 _WIDE_LINE = 38  # characters of a line of the editor
+FOLLOWS = "記録票の内容です。書き換えなければ、記録票の変更が反映されます。"
 
 
 class PaperChoice(forms.ModelChoiceField):
@@ -70,6 +74,12 @@ class SectionRow:
     text: BoundField
     choice: BoundField | None
     old: BoundField | None
+    # Of a section in which the records have a say: their text, and a hidden field with the one that the page showed.
+    sheet_text: str | None
+    shown: BoundField | None
+    # The checkboxes of a reworded section; `confirm` only once the records have changed.
+    restore: BoundField | None
+    confirm: BoundField | None
 
 
 class PaperForm(PrintedTextForm, ProjectForm):
@@ -95,14 +105,17 @@ class PaperForm(PrintedTextForm, ProjectForm):
     )
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)
 
+    # Whether the figure was drawn when the page was opened.
+    draws_figure = forms.BooleanField(required=False, widget=forms.HiddenInput)
+
     optional_notes = {"title": "", "baseline_name": "変更の場合のみ"}
 
     def __init__(self, paper: Paper, layout: SheetLayout, data: Any) -> None:
         super().__init__(data)
         self.paper = paper
         self.wording = layout.wording
-        stored = {section.key: section for section in paper.sections.all()}
-        for name in ("title", "marks_changes", "baseline_name", "lock"):
+        self.stored = {section.key: section for section in paper.sections.all()}
+        for name in ("title", "marks_changes", "baseline_name", "lock", "draws_figure"):
             self.fields[name].initial = getattr(paper, name)
         if self.wording.get("fixed_title"):
             del self.fields["title"]
@@ -112,8 +125,39 @@ class PaperForm(PrintedTextForm, ProjectForm):
         for position, section in enumerate(self.wording["sections"], start=1):
             key = section["key"]
             self.optional_notes[f"text_{key}"] = "該当がない場合は空欄" if section.get("optional") else ""
-            row = stored.get(key) or PaperSection()
+            row = self.stored.get(key) or PaperSection()
             self._add_section(position, section, row.text, row.baseline_text)
+            if row.sheet_text is not None:
+                self._add_sheet_fields(row)
+        if self.is_bound:
+            self._catch_up()
+
+    def _add_sheet_fields(self, row: PaperSection) -> None:
+        key, text = row.key, self.fields[f"text_{row.key}"]
+        self.fields[f"shown_{key}"] = forms.CharField(
+            label=f"記録票の内容（{text.label}）", required=False, initial=row.sheet_text, widget=forms.HiddenInput
+        )
+        if row.follows_sheets and row.text:
+            text.help_text = FOLLOWS + text.help_text
+        elif not row.follows_sheets and (row.sheet_text or row.is_outdated):
+            self.fields[f"restore_{key}"] = forms.BooleanField(label="記録票の内容に戻す", required=False)
+        if row.is_outdated:
+            self.fields[f"confirm_{key}"] = forms.BooleanField(label="確認済み（この文のままにする）", required=False)
+
+    def _catch_up(self) -> None:
+        """Bring in what the records have changed since the page was opened, so that saving does not undo it."""
+        self.data = data = self.data.copy()
+        for key, row in self.stored.items():
+            if f"shown_{key}" not in self.fields or f"shown_{key}" not in data:
+                continue
+            is_untouched = clean(data.get(f"text_{key}", "")) == clean(data[f"shown_{key}"])
+            if is_untouched or data.get(f"restore_{key}"):
+                data[f"text_{key}"] = data[f"shown_{key}"] = row.sheet_text
+        if self.paper.draws_figure and data.get("draws_figure") == "False":
+            data["draws_figure"] = "True"
+            for section in sections_of(self.wording, "attachments"):
+                name = f"text_{section['key']}"
+                data[name] = with_figure_listed(data.get(name, ""), is_listed=True)
 
     def _add_section(self, position: int, section: Mapping[str, Any], text: str, old: str) -> None:
         key = section["key"]
@@ -158,11 +202,18 @@ class PaperForm(PrintedTextForm, ProjectForm):
                     key,
                     str(self[f"text_{key}"].label),
                     self[f"text_{key}"],
-                    self[f"choice_{key}"] if f"choice_{key}" in self.fields else None,
-                    self[f"old_{key}"] if f"old_{key}" in self.fields else None,
+                    self._optional(f"choice_{key}"),
+                    self._optional(f"old_{key}"),
+                    self.stored[key].sheet_text if key in self.stored else None,
+                    self._optional(f"shown_{key}"),
+                    self._optional(f"restore_{key}"),
+                    self._optional(f"confirm_{key}"),
                 )
             )
         return found
+
+    def _optional(self, name: str) -> BoundField | None:
+        return self[name] if name in self.fields else None
 
     def entry(self) -> PaperEntry:
         """What the valid form says."""
@@ -174,6 +225,10 @@ class PaperForm(PrintedTextForm, ProjectForm):
             marks_changes=given["marks_changes"],
             baseline_name=given.get("baseline_name", ""),
             old_texts=self._starting("old_"),
+            seen_sheet_texts={
+                key: clean(text) for key, text in self._starting("shown_").items() if f"shown_{key}" in self.data
+            },
+            confirmed=[key for key, is_ticked in self._starting("confirm_").items() if is_ticked],
         )
 
     def _starting(self, prefix: str) -> dict[str, Any]:

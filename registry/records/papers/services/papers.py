@@ -1,6 +1,6 @@
 """資料の起案: a department writes the papers of its file. What the rows of a paper say follows from its text."""
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from datetime import date
 from typing import Any
@@ -15,13 +15,13 @@ from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.printing.models import SheetLayout
 from nerima_core.printing.prose.paste_cleanup import clean
 from registry.records.models import Attachment, Checklist, Paper, PaperSection, Proposal
+from registry.records.papers.explained_records import records_of
+from registry.records.papers.flows import steps_of, with_figure_listed
 from registry.records.papers.layouts import checklists_of, first_texts, sections_of, with_current_defaults
-from registry.records.papers.measure_texts import measure_texts
 from registry.records.papers.services.paper_rows import keep_attachments
-from registry.records.papers.sheet_facts import text_from_sheets
+from registry.records.papers.sheet_facts import sheet_texts
 from registry.records.papers.sheets import layout_of
 from registry.records.proposals.services.locks import lock_proposal
-from registry.records.sheets.kinds import kind_of
 
 MAX_POSITION = 32_000
 
@@ -36,6 +36,10 @@ class PaperEntry:
     marks_changes: bool = False
     baseline_name: str = ""
     old_texts: Mapping[str, str] = field(default_factory=dict)
+    # What the editor showed as the records' text of each section, if it was opened before they changed.
+    seen_sheet_texts: Mapping[str, str] = field(default_factory=dict)
+    # The reworded sections that stay as they are, although the records have changed.
+    confirmed: Collection[str] = ()
 
 
 @transaction.atomic
@@ -62,17 +66,13 @@ def begin_paper(paper: Paper, *, layout: SheetLayout, copy_of: Paper | None, act
     proposal = paper.proposal
     last = proposal.papers.order_by("-position").first()
     paper.position, paper.layout_code = min(last.position + 1, MAX_POSITION) if last else 1, layout.code
-    texts = first_texts(layout.wording, proposal)
+    records = proposal.records()
+    from_sheets = sheet_texts(layout, proposal, records)
+    texts = first_texts(layout.wording, proposal) | from_sheets
     old: Mapping[str, str] = {}
+    seen = from_sheets
     if copy_of is None:
         paper.title = "" if layout.wording.get("fixed_title") else proposal.title
-        records = proposal.records()
-        for section in layout.wording["sections"]:
-            if not section.get("default"):
-                key = section["key"]
-                texts[key] = text_from_sheets(key, section.get("starter", ""), layout.code, records) or texts[key]
-        own_sheets = [record for record in records if kind_of(record).code in layout.code]
-        texts |= measure_texts(layout.wording, texts, own_sheets)
         for section in sections_of(layout.wording, "attachments"):
             texts[section["key"]] = _first_attachments(section["key"], texts, proposal)
     else:
@@ -80,9 +80,26 @@ def begin_paper(paper: Paper, *, layout: SheetLayout, copy_of: Paper | None, act
         paper.marks_changes = True
         old = dict(copy_of.sections.values_list("key", "text"))
         earlier = layout_of(copy_of)
-        texts |= with_current_defaults(old, earlier.wording, layout.wording)
+        seen = sheet_texts(earlier, copy_of.proposal, copy_of.proposal.records())
+        # What the earlier paper took from its sheets, this one takes from its own.
+        taken = {key for key in from_sheets if old.get(key) == seen.get(key) and from_sheets[key]}
+        copied = with_current_defaults(old, earlier.wording, layout.wording)
+        texts |= {key: text for key, text in copied.items() if key not in taken}
     paper.store_as(actor, action=action)
-    _write_sections(paper, texts, {key: old.get(key, "") for key in texts}, actor, action)
+    if steps_of(records) and (steps := steps_of(records_of(paper, layout.wording))):
+        paper.store_as(actor, action=action, flow_steps=steps)
+    if paper.draws_figure:
+        for section in sections_of(layout.wording, "attachments"):
+            texts[section["key"]] = with_figure_listed(texts[section["key"]], is_listed=True)
+    for key, text in texts.items():
+        PaperSection(
+            paper=paper,
+            key=key,
+            text=clean(text),
+            baseline_text=clean(old.get(key, "")),
+            sheet_text=from_sheets.get(key),
+            seen_sheet_text=seen.get(key, from_sheets.get(key, "")),
+        ).store_as(actor, action=action)
     for code in checklists_of(layout.wording):
         checklist = Checklist(paper=paper, layout_code=code)
         checklist.store_as(actor, action=action)
@@ -115,7 +132,7 @@ def edit_paper(paper: Paper, *, layout: SheetLayout, entry: PaperEntry, lock: in
     paper.title = clean(entry.title)
     paper.heading_choices = {key: number for key, number in entry.choices.items() if number}
     paper.marks_changes, paper.baseline_name = entry.marks_changes, entry.baseline_name.strip()
-    written = _write_sections(paper, entry.texts, entry.old_texts, actor, "edit_paper")
+    written = _write_sections(paper, entry, actor)
     written |= keep_rows(paper, layout=layout, write=WriteContext(actor, "edit_paper", ""))
     if written or _fields(paper) != before:
         paper.lock += 1
@@ -144,20 +161,21 @@ def _fields(paper: Paper) -> tuple[Any, ...]:
     return (paper.title, paper.heading_choices, paper.marks_changes, paper.baseline_name)
 
 
-def _write_sections(
-    paper: Paper, texts: Mapping[str, str], old_texts: Mapping[str, str], actor: Actor, action: str
-) -> bool:
+def _write_sections(paper: Paper, entry: PaperEntry, actor: Actor) -> bool:
     """Write the sections that differ; answers whether there were any."""
     standing = {section.key: section for section in paper.sections.all()}
     written = False
-    for key in {**texts, **old_texts}:
+    for key in {**entry.texts, **entry.old_texts}:
         section = standing.get(key) or PaperSection(paper=paper, key=key)
-        before = (section.text, section.baseline_text)
-        section.text = clean(texts.get(key, section.text))
-        section.baseline_text = clean(old_texts.get(key, section.baseline_text))
-        if section.pk is not None and (section.text, section.baseline_text) == before:
+        before = (section.text, section.baseline_text, section.seen_sheet_text)
+        text = clean(entry.texts.get(key, section.text))
+        if section.sheet_text is not None and (text != section.text or key in entry.confirmed):
+            section.seen_sheet_text = entry.seen_sheet_texts.get(key, section.sheet_text)
+        section.text = text
+        section.baseline_text = clean(entry.old_texts.get(key, section.baseline_text))
+        if section.pk is not None and (section.text, section.baseline_text, section.seen_sheet_text) == before:
             continue
-        section.store_as(actor, action=action)
+        section.store_as(actor, action="edit_paper")
         written = True
     return written
 

@@ -21,10 +21,11 @@ from nerima_core.printing import output, sheets
 from nerima_core.printing.models import SheetLayout
 from nerima_core.printing.responses import pdf_response
 from nerima_core.web.service_views import ActionView, ServiceFormView
-from nerima_core.web.word import sheet_word
+from registry.records.filings.links import question_url
 from registry.records.interview.unconfirmed import skipped_paper_questions
 from registry.records.models import Paper, PaperAttachment
 from registry.records.papers.composing import heading_of
+from registry.records.papers.explained_records import records_of
 from registry.records.papers.forms.papers import CreatePaperForm, PaperForm
 from registry.records.papers.layouts import citing_repealed, offered, with_headings
 from registry.records.papers.packet import print_packet
@@ -33,13 +34,14 @@ from registry.records.papers.services import papers as services
 from registry.records.papers.services.paper_errata import correct_paper as correct
 from registry.records.papers.services.policies import takes_policies
 from registry.records.papers.sheets import PAPER, layout_of, paper_values
+from registry.records.papers.word import paper_word
 from registry.records.proposals.views.base import ProposalFormView, url_after_save
 from registry.records.register.errata import Erratum, paper_errata
 from registry.records.register.forms.errata import CorrectPaperForm
 from registry.records.review.commenting import comments_on
 from registry.records.sheets import buffering
 from registry.records.sheets.views.closing import answer_closed
-from registry.records.states import SETTLED, Status
+from registry.records.states import SETTLED, UNDER_REVIEW, Status
 
 CLOSED = "この資料は、現在編集できません。入力した内容は保存していませんが、この画面に残っています。"
 MAX_NUMBER = 20  # characters of a 資料番号
@@ -59,9 +61,25 @@ def view_paper(request: HttpRequest, pk: int) -> HttpResponse:
         "attachments": attachments,
         "flagged_files": flagged_files(line.attachment.file for line in attachments),
         "checklists": with_headings(layout.wording, paper.checklists.all()),
+        "outdated": _outdated_headings(paper, layout) if paper.proposal.status in (Status.DRAFT, *UNDER_REVIEW) else [],
         "errata": _errata(paper, layout) if paper.proposal.status in SETTLED else [],
     }
     return render(request, "records/paper.html", context)
+
+
+def _outdated_headings(paper: Paper, layout: SheetLayout) -> list[str]:
+    keys = {section.key for section in paper.sections.all() if section.is_outdated}
+    parts = [part for part in layout.wording["sections"] if part["key"] in keys]
+    return [heading_of(part, paper.heading_choices).replace("\n", "") or "本文" for part in parts]
+
+
+def _flow_url(paper: Paper, layout: SheetLayout) -> str:
+    """Return where the workflow is entered: on the record that has one, or else on the first that can."""
+    if paper.proposal.status != Status.DRAFT:
+        return ""
+    records = [one for one in records_of(paper, layout.wording) if hasattr(one, "flow_steps") and not one.is_end]
+    records.sort(key=lambda record: not record.flow_steps)
+    return question_url(records[0], field="flow_steps") if records else ""
 
 
 def _errata(paper: Paper, layout: SheetLayout) -> list[Erratum]:
@@ -234,7 +252,7 @@ def print_paper(request: HttpRequest, pk: int) -> HttpResponse:
 def export_paper(request: HttpRequest, pk: int) -> HttpResponse:
     """資料の書出し: the same paper as .docx."""
     paper = rules.find(_PAPERS, request.user, "export_paper", pk=pk)
-    return sheet_word(PAPER, paper, str(paper)[:60])
+    return paper_word(paper)
 
 
 def _context(paper: Paper, layout: SheetLayout, form: PaperForm) -> dict[str, Any]:
@@ -247,10 +265,11 @@ def _context(paper: Paper, layout: SheetLayout, form: PaperForm) -> dict[str, An
         "layout": layout,
         "form": form,
         "comments": comments_on(paper),
-        "rows": [(row, row.key in missing or row.text.errors) for row in rows],
+        "rows": [(row, row.key in missing or row.text.errors or row.confirm is not None) for row in rows],
         "attachments": (lines := _lines(paper)),
         "shared": {line.pk for line in lines if line.is_shared},
         "repealed": citing_repealed(layout, {row.key: str(row.text.value() or "") for row in rows}),
+        "flow_url": _flow_url(paper, layout),
         "takes_policies": takes_policies(layout),
         **context,
     }

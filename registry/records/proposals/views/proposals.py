@@ -23,7 +23,7 @@ from registry.records.filings.links import sheet_url
 from registry.records.interview.question_definitions import page_url
 from registry.records.interview.services import add_missing_sheet
 from registry.records.interview.steps import first_unfinished_sheet
-from registry.records.models import Proposal, ReviewComment
+from registry.records.models import PaperSection, Proposal, ReviewComment
 from registry.records.papers import clauses
 from registry.records.planning import procedures
 from registry.records.planning.registration_steps import registration_steps
@@ -45,6 +45,7 @@ from registry.records.review.services.completeness import missing_fields
 from registry.records.review.services.inquiries import sides_of
 from registry.records.sheets import buffering
 from registry.records.sheets.kinds import kind_of
+from registry.records.states import UNDER_REVIEW, Status
 
 _RETURNS = ["return_proposal", "send_back_proposal"]
 _COUNCIL_FIELDS = ["conditions", "report_conditions", "conditions_report", "rejection_reason"]
@@ -62,7 +63,7 @@ def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
     has_result = proposal.all_conditions or proposal.rejection_reason
     records = proposal.records()
     rights = open_actions(request.user, proposal, records)
-    papers = list(proposal.papers.in_use())
+    papers = list(proposal.papers.in_use().annotate(is_outdated=PaperSection.any_outdated()))
     may_edit = "edit_proposal" in rights
     sheets = cards(request.user, records)
     unsaved = buffering.unsaved(request.user, [*records, *papers]) if may_edit else []
@@ -77,6 +78,7 @@ def view_proposal(request: HttpRequest, pk: int) -> HttpResponse:
         "comments": kept.filter(proposal=proposal).with_subjects() if shows_review and proposal.has_comments else [],
         "shows_review": shows_review,
         "papers": papers,
+        "shows_outdated": proposal.status in (Status.DRAFT, *UNDER_REVIEW),
         "late": late_filing(proposal, records),
         "may_explain": "explain_late_filing" in rights,
         "writer": author_name(proposal),

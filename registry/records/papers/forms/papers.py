@@ -137,7 +137,7 @@ class PaperForm(PrintedTextForm, ProjectForm):
         self.fields[f"shown_{key}"] = forms.CharField(
             label=f"記録票の内容（{text.label}）", required=False, initial=row.sheet_text, widget=forms.HiddenInput
         )
-        if row.follows_sheets and row.text:
+        if row.follows_sheets and row.text and not self.paper.is_supplement:
             text.help_text = FOLLOWS + text.help_text
         elif not row.follows_sheets and (row.sheet_text or row.is_outdated):
             self.fields[f"restore_{key}"] = forms.BooleanField(label="記録票の内容に戻す", required=False)

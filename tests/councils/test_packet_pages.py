@@ -8,9 +8,11 @@ from councils.agenda.changes import outdated_fields
 from councils.agenda.services.agenda import put_on_agenda, refresh_agenda
 from councils.models import BlockKind, Meeting
 from councils.papers.packet import print_packet
-from councils.papers.services import add_paper, distribute
+from councils.papers.services import add_paper
 from councils.upgrading import list_pages_of_coming_meetings
 from nerima_core.history.write_context import SYSTEM
+from nerima_core.notices import jobs
+from nerima_core.notices.models import Job
 from nerima_core.organization.models import Role
 from registry.records.papers.services import papers, supplements
 from registry.records.states import Status
@@ -74,7 +76,9 @@ def test_a_double_sided_packet_begins_each_paper_on_a_front_page_and_is_reprinte
         assert f"{label}1／" in printed[page - 1]
     assert (printed[1], printed[5]) == ("（余白）2／7", "（余白）6／7")
 
-    distribute(meeting, content, source_digest="", is_double_sided=True, actor=SYSTEM)
+    client.post(reverse("distribute_papers", args=[meeting.pk]), {"only_made": "1", "is_double_sided": "on"})
+    jobs.run(Job.objects.get().pk)
+    assert meeting.distributions.get().pages == len(printed)
     assert pages(meeting) == printed
 
 

@@ -57,6 +57,7 @@ SECTION = Fields(
         "changes are marked against it": "baseline_text",
         "the editor compares the text with it": "sheet_text seen_sheet_text",
     },
+    values={"sheet_text": ["記録票の文"]},
 )
 
 
@@ -92,6 +93,12 @@ def with_attachment(rows, papers=1):
     return {"paper": paper, "attachment": attachment}
 
 
+def with_flow(rows):
+    paper = with_paper("paper-linkage", rows)["paper"]
+    steps = [{"flow": "1", "activities": "", "step": "見本の処理", "source": "見本の課", "target": "見本の会社"}]
+    return {"paper": paper.store_as(SYSTEM, action="edit_paper", flow_steps=steps)}
+
+
 ATTACHMENT = Fields(
     shown="name text",
     left_out={"it says whose document this is, for the office's review": "partner is_third_party"},
@@ -101,6 +108,13 @@ PAPER_CODES = [code for code in WORDINGS if code.startswith("paper-")]
 VARIANTS = [
     *map(paper_variant, PAPER_CODES),
     *(checklist_variant(code, checklist) for code in PAPER_CODES for checklist in checklists_of(WORDINGS[code])),
+    Variant(
+        "workflow",
+        "template:records/_sheet_flow.html",
+        packet_html,
+        {"paper": PAPER.but(says={"flow_steps": "見本の処理"})},
+        with_flow,
+    ),
     Variant(
         "attachment",
         "template:records/_sheet_attachment.html",

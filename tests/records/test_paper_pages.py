@@ -232,7 +232,8 @@ def test_prints_with_and_without_a_number(client, clerk, paper):
 
 
 def test_a_character_without_a_shape_is_asked_about_first(client, clerk, paper):
-    client.post(address("edit_paper", paper), TYPED | {"text_start": "外字\ue000"})
+    # The editor rejects such a character, but an earlier release stored it.
+    paper.sections.get(key="start").store_as(clerk, action="edit_paper", text="外字\ue000")
     asked = client.get(address("print_paper", paper), {"number": "資料１"})
     assert asked.status_code == 422
     assert "U+E000" in asked.text

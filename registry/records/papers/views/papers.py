@@ -25,7 +25,6 @@ from registry.records.filings.links import question_url
 from registry.records.interview.unconfirmed import skipped_paper_questions
 from registry.records.models import Paper, PaperAttachment
 from registry.records.papers.composing import heading_of
-from registry.records.papers.explained_records import records_of
 from registry.records.papers.forms.papers import CreatePaperForm, PaperForm
 from registry.records.papers.layouts import citing_repealed, offered, with_headings
 from registry.records.papers.packet import print_packet
@@ -40,6 +39,7 @@ from registry.records.register.errata import Erratum, paper_errata
 from registry.records.register.forms.errata import CorrectPaperForm
 from registry.records.review.commenting import comments_on
 from registry.records.sheets import buffering
+from registry.records.sheets.kinds import KINDS
 from registry.records.sheets.views.closing import answer_closed
 from registry.records.states import SETTLED, UNDER_REVIEW, Status
 
@@ -77,7 +77,9 @@ def _flow_url(paper: Paper, layout: SheetLayout) -> str:
     """Return where the workflow is entered: on the record that has one, or else on the first that can."""
     if paper.proposal.status != Status.DRAFT:
         return ""
-    records = [one for one in records_of(paper, layout.wording) if hasattr(one, "flow_steps") and not one.is_end]
+    kinds = [KINDS[code] for code in layout.wording.get("records", ()) if "flow_steps" in KINDS[code].editable]
+    drafts = (kind.model.objects.filter(proposal=paper.proposal_id, status=Status.DRAFT) for kind in kinds)
+    records = [one for rows in drafts for one in rows.order_by("position", "pk") if not one.is_end]
     records.sort(key=lambda record: not record.flow_steps)
     return question_url(records[0], field="flow_steps") if records else ""
 

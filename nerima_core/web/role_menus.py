@@ -11,8 +11,17 @@ from nerima_core.web.menu import MENU, PAGES, REGISTERS, TRAIL_LISTS, MenuEntry
 _FILINGS = {"proposal_list", *REGISTERS}
 _CASES = {"request_list", "incident_list", "complaint_list"}
 _SETTINGS = {"master_list", "department_list", "people_list", "layout_list", "import_list"}
-_OF_DEPARTMENT = {*_FILINGS, "request_list", "referral_list", "incident_list", "safeguard_board"}
-_OF_OFFICE = {*_FILINGS, *_CASES, "meeting_list", "safeguard_board", "audit_list", "annual_report", "dispatch_list"}
+_OF_DEPARTMENT = {*_FILINGS, "register_changes", "request_list", "referral_list", "incident_list", "safeguard_board"}
+_OF_OFFICE = {
+    *_FILINGS,
+    "register_changes",
+    *_CASES,
+    "meeting_list",
+    "safeguard_board",
+    "audit_list",
+    "annual_report",
+    "dispatch_list",
+}
 _LOOKUPS = {"partner_list", "flow_map", "assessed_work_list"}
 _OCCASIONAL = {"check_redaction", "member_list", "precedent_list", "survey_list", "matter_list"}
 _TRAIL = {"change_list", *TRAIL_LISTS}
@@ -25,8 +34,8 @@ _USED: dict[str, set[str]] = {
     Role.OFFICE: {*_OF_OFFICE, *_SETTINGS, *_LOOKUPS, *_OCCASIONAL},
     Post.OFFICE_HEAD: _OF_OFFICE,
     Role.IT: {*_FILINGS, *_LOOKUPS, "safeguard_board", "system_state"},
-    Role.SECRETARIAT: {"proposal_list", *_COUNCIL},
-    Role.AUDITOR: {*_FILINGS, *_CASES, *_TRAIL, "safeguard_board", "audit_list", "annual_report"},
+    Role.SECRETARIAT: {"proposal_list", "register_changes", *_COUNCIL},
+    Role.AUDITOR: {*_FILINGS, "register_changes", *_CASES, *_TRAIL, "safeguard_board", "audit_list", "annual_report"},
     Role.ADMIN: {*_SETTINGS, "first_steps", "choose_modules", "system_state", "admin"},
 }
 
@@ -38,6 +47,7 @@ _PARENTS: dict[str, tuple[str, ...]] = {
     "inspection_list": ("outsourcing_list",),
     "misfit_list": ("activity_list", "personal_file_list"),
     "flow_map": ("activity_list",),
+    "register_changes": ("activity_list", "personal_file_list"),
     "referral_list": ("request_list", "due_calendar"),
     "request_figures": ("request_list",),
     "check_redaction": ("request_list",),

@@ -17,6 +17,7 @@ from nerima_privacy.bench import (
     prints,
     redaction,
     redaction_engine,
+    register_changes,
     reports,
     requests,
     roles,
@@ -55,6 +56,7 @@ def lines(row_count: int, most_rounds: int) -> Iterator[Line]:
         yield from pages.list_lines(ward)
         yield from pages.filtered_lines(ward)
         yield from list_files.measure_list_files(ward)
+        yield from register_changes.change_lines(ward)
         yield from roles.role_lines(ward)
         yield from searches.search_lines(ward)
         yield from pages.paper_preview_lines(ward)

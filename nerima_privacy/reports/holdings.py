@@ -1,12 +1,12 @@
 """効力のある登録と記録: how many of each register were in force on a day, 部 by 部, and what its year had brought."""
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from django.db.models import Count, Exists, F, OuterRef, Q, QuerySet
+from django.db.models import Count, F, Q, QuerySet
 
 from nerima_core.common import fiscal_year
 from nerima_core.history.versions import in_force_on
@@ -15,6 +15,8 @@ from nerima_core.organization.models import Department
 from registry.activities.models import ActivityVersion
 from registry.file_register.models import PersonalFileVersion
 from registry.records.register.flows import division, with_sides
+from registry.records.register_changes.events import Event, count_changes
+from registry.records.register_changes.periods import Period
 from registry.records.sheets.kinds import KINDS
 
 
@@ -61,41 +63,22 @@ class Holding:
 def holdings(year: int, day: date) -> list[Holding | None]:
     """Each of REGISTERS on `day`, a day of the fiscal year; None for one in which nothing had begun: nobody knows.
 
-    A statement a register, and one.
+    What the year brought is counted from the rows of 異動一覧. The number of statements is fixed.
     """
     departments = Department.objects.select_related("parent").in_bulk()
-    return [_held(register, year, day, departments) for register in REGISTERS]
+    events = count_changes(Period(fiscal_year.first_day(year), day))
+    return [_held(register, day, departments, events) for register in REGISTERS]
 
 
-def _held(register: Register, year: int, day: date, departments: Mapping[int, Department]) -> Holding | None:
-    begun = Q(valid_from__gte=fiscal_year.first_day(year))
-    # A version that takes the place of another on its last day is a 変更, neither an end nor a beginning.
-    follows, versions = begun & Q(replaces__valid_to=F("valid_from")), register.versions(day)
-    if identity := getattr(register.model, "IDENTITY", ""):  # a record's superseded version was never in force
-        before = Q((identity, OuterRef(identity)), valid_to=OuterRef("valid_from"), is_superseded=False)
-        follows &= Q(replaces__is_superseded=False) | Q(Exists(register.model.objects.filter(before)))
-        versions = versions.filter(is_superseded=False)
-    conditions = {
-        "standing": in_force_on(day),
-        "begun": begun,
-        "over": Q(valid_to__range=(fiscal_year.first_day(year), day)),
-        "follows": follows,
-        "moved": Q(pk__in=[]) if register.code in KINDS else follows & Q(moved=True),  # by a 組織改正 alone
-    }
-    rows = versions.filter(valid_from__lte=day).order_by().values("holder")
-    counts: Any = {name: Count("pk", filter=condition) for name, condition in conditions.items()}
-    found: Sequence[Mapping[str, Any]] = rows.annotate(**counts)
+def _held(
+    register: Register, day: date, departments: Mapping[int, Department], events: Mapping[tuple[str, Event], int]
+) -> Holding | None:
+    begun = register.versions(day).filter(Q(valid_to=None) | Q(valid_to__gt=F("valid_from")), valid_from__lte=day)
+    rows = begun.order_by().values("holder").annotate(standing=Count("pk", filter=in_force_on(day)))
     divisions: Counter[Department] = Counter()
-    totals: Counter[str] = Counter()
-    for row in found:
+    for row in rows:
         divisions[division(departments[row["holder"]])] += row["standing"]
-        totals.update({name: row[name] for name in conditions})
-    if not found:
+    if not rows:
         return None
-    return Holding(
-        register,
-        +divisions,
-        new=totals["begun"] - totals["follows"],
-        changed=totals["follows"] - totals["moved"],
-        ended=totals["over"] - totals["follows"],
-    )
+    new, changed, ended = (events[register.code, event] for event in (Event.NEW, Event.CHANGED, Event.ENDED))
+    return Holding(register, +divisions, new, changed, ended)

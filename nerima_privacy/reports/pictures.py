@@ -22,14 +22,14 @@ from nerima_privacy.reports.holdings import REGISTERS, Holding, Register, holdin
 from nerima_privacy.reports.models import ReportedRegister
 from nerima_privacy.reports.provenance import CARRIED_OVER, PROVISIONAL, Declarations, Provenance, marked
 from registry.records.proposals import pace
+from registry.records.register_changes.events import Event
 from registry.records.sheets.kinds import KINDS
 
 # 案件の決定までの日数: the council meets every month or two. The last band has no end.
 _BANDS = {30: "30日まで", 60: "31日から60日まで", 90: "61日から90日まで"}
 _LONGER, _PENDING = "91日以上", "手続中"
 _UNKNOWN = f"登録がなく、数は{UNKNOWN}です。"
-# 年度の動き, by the codes with which the list of 業務登録 is asked for it.
-_MOVED = {"new": "新規", "changed": "変更", "abolished": "終了"}
+_MOVED = (Event.NEW, Event.CHANGED, Event.ENDED)  # 年度の動き
 
 _REPORTED = {
     "activities": ReportedRegister.ACTIVITIES,
@@ -86,14 +86,14 @@ def _registers(held: Sequence[Holding | None], provenance: Provenance, year: int
         code = _REPORTED[register.code]
         if not features.is_on(code):
             continue
-        moved: Mapping[str, int | None] = dict.fromkeys(_MOVED)
+        moved: Mapping[Event, int | None] = dict.fromkeys(_MOVED)
         if one and not provenance.differs(code):
-            moved = {"new": one.new, "changed": one.changed, "abolished": one.ended}
-        cells = [Cell(number, _movement(register, name, year, day)) for name, number in moved.items()]
+            moved = {Event.NEW: one.new, Event.CHANGED: one.changed, Event.ENDED: one.ended}
+        cells = [Cell(number, _movement(register, event, year)) for event, number in moved.items()]
         url = "" if code in provenance.carried else _list(register, day)
         lines.append(ChartLine(register.label, [Cell(provenance.number(code), url), *cells]))
         marks[register.label] = provenance.mark(code)
-    columns = ["有効件数", *_MOVED.values()]
+    columns = ["有効件数", *(event.label for event in _MOVED)]
     what = with_marks(f"{format_date(day)}現在の件数と年度中の増減", marks)
     return ChartTable("registers", "登録と記録", what, columns, lines, adds_up=False)
 
@@ -128,11 +128,9 @@ def _list(register: Register, day: date, division: Department | None = None) -> 
     return reverse(register.list_page, query=asked)
 
 
-def _movement(register: Register, movement: str, year: int, day: date) -> str:
-    """業務登録 alone has lists of what a year brought, and these are of the whole year."""
-    if register.code != "activities" or day < fiscal_year.last_day(year):
-        return ""
-    return reverse(register.list_page, query={"movement": movement, "year": year})
+def _movement(register: Register, event: Event, year: int) -> str:
+    """The rows of 異動一覧 behind a figure."""
+    return reverse("register_changes", query={"year": year, "event": event, "f.台帳": register.code})
 
 
 def _requests(asked: Figures, provenance: Provenance) -> ChartTable:

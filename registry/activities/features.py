@@ -10,6 +10,7 @@ _NAMES = {
     "view_activityversion",
     "activity",
     "activities",
+    "register_changes",
     "register=activity",
     "ward.number_format",
     "publicpolicy.activity_fields",

@@ -9,7 +9,7 @@ register(
     Module(
         "files", "個人情報ファイル簿", 11,
         {*PARTS["file_register"], "file_register", "file-entry", "files", "personal_file", "choose_change",
-         "register=file"},
+         "register=file", "register_changes"},
         duty="ファイル簿を作成し、公表する義務（法第75条）",
         words="個人情報ファイル ファイル簿 単票",
         open_cases=lambda: [PersonalFileVersion.objects.filter(status__in=HANDED_ON)],

@@ -14,6 +14,7 @@ from registry.records.papers.views import clauses, paper_parts, papers, suppleme
 from registry.records.planning.views import registrations
 from registry.records.proposals.views import criteria, filing, late_reasons, lists, proposals, reviews, steps
 from registry.records.register.views import endings, flows, record_ends, records, reversals
+from registry.records.register_changes.views import RegisterChangesView
 from registry.records.review.views import checks, inquiries
 from registry.records.sheets.converters import RecordKindConverter
 from registry.records.sheets.kinds import KINDS, RecordKind
@@ -176,6 +177,7 @@ urlpatterns = [
         path("renewals/<int:pk>/undo/", renewals.UndoRenewalView.as_view(), name="undo_renewal"),
     ),
     path("flows/", flows.FlowMapView.as_view(), name="flow_map"),
+    path("register-changes/", RegisterChangesView.as_view(), name="register_changes"),
     *in_menu(
         "partner_list",
         path("partners/", partners.PartnerListView.as_view(), name="partner_list"),

@@ -17,7 +17,7 @@ from tests.wards import standing_ward
 
 pytestmark = pytest.mark.django_db
 TODAY = date(2026, 6, 1)
-STATEMENTS = 22
+STATEMENTS = 31  # nine of them count the rows of 異動一覧
 LINK = re.compile(r'<td class="num r"><a href="([^"]+)">([0-9,]+)</a>')
 
 

@@ -30,14 +30,14 @@ def unreached(roles, off=frozenset()):
 @pytest.mark.parametrize(
     ("roles", "entries", "count"),
     [
-        ([Role.CLERK], OF_DEPARTMENT, 13),
-        ([Role.HEAD], OF_DEPARTMENT, 13),
-        ([Role.OFFICE], f"{OF_OFFICE} 設定", 30),
-        ([Role.HEAD, Post.OFFICE_HEAD], OF_OFFICE, 17),
-        ([Role.OFFICE, Role.HEAD, Role.ADMIN], f"{OF_OFFICE} 設定", 34),  # a town's only officer
+        ([Role.CLERK], OF_DEPARTMENT, 14),
+        ([Role.HEAD], OF_DEPARTMENT, 14),
+        ([Role.OFFICE], f"{OF_OFFICE} 設定", 31),
+        ([Role.HEAD, Post.OFFICE_HEAD], OF_OFFICE, 18),
+        ([Role.OFFICE, Role.HEAD, Role.ADMIN], f"{OF_OFFICE} 設定", 35),  # a town's only officer
         ([Role.IT], "ホーム 台帳・手続 点検・報告 設定", 14),
-        ([Role.SECRETARIAT], "ホーム 台帳・手続 審議会", 9),
-        ([Role.AUDITOR], "ホーム 台帳・手続 開示等請求 事故・苦情 点検・報告", 19),
+        ([Role.SECRETARIAT], "ホーム 台帳・手続 審議会", 10),
+        ([Role.AUDITOR], "ホーム 台帳・手続 開示等請求 事故・苦情 点検・報告", 20),
         ([Role.ADMIN], "ホーム 設定", 11),
     ],
 )

@@ -96,6 +96,7 @@ AGENDA = {
     "edit_agenda_block": Rule("区分の編集", keepers(*BEFORE, OPEN), only=EDITS),
     "add_agenda_item": Rule("議題の追加", keepers(*BEFORE, OPEN), reverse="remove_agenda_item"),
     "bring_matter": Rule("評価書・報告書の次第への追加", keepers(), reverse="remove_agenda_item"),
+    "report_register_changes": Rule("異動一覧の次第への追加", keepers(*BEFORE, OPEN), reverse="remove_agenda_item"),
     "choose_meeting": Rule("付議する会議の選択", keepers()),
     "put_on_agenda": Rule("案件の付議", keepers(*BEFORE, OPEN), reverse="remove_agenda_item"),
     "add_carried_items": Rule("持ち越された議題の追加", keepers(*BEFORE, OPEN), reverse="remove_agenda_item"),

@@ -7,11 +7,13 @@ its own first day. A start without a day (「令和8年12月」) is late only if
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date
-from functools import cache
+from functools import cache, partial
 from typing import Any
 
-from django.db.models import BooleanField
+from django.db.models import BooleanField, Q, TextField
 from django.db.models.expressions import RawSQL
+from django.db.models.functions import Cast
+from django.db.models.lookups import LessThan
 from django.utils import timezone
 
 from nerima_core.common.wareki import PartialDate, format_date
@@ -111,22 +113,30 @@ def _any_late_sheet() -> str:
     )
 
 
-def _start(kind: RecordKind) -> str:
+def began_before_filing(kind: RecordKind) -> Q:
+    """Return the condition that a submitted version of this kind `is_late`. Not usable in a subquery."""
+    start = RawSQL(_start(kind, f'"{kind.model._meta.db_table}"'), [], output_field=TextField())  # noqa: S611
+    return Q(LessThan(start, Cast("proposal__form_date", TextField())), status__in=_FILED, ends_on=None)
+
+
+def _start(kind: RecordKind, table: str = "s") -> str:
+    day = partial(_day_sql, table)
     if kind is LINKAGE:
-        return f"CASE WHEN s.replaces_id IS NULL THEN {_day_sql('linked_on')} ELSE {_day_sql('changed_on')} END"
-    days = [_day_sql("period_from"), _day_sql("continues_from")]
+        return f"CASE WHEN {table}.replaces_id IS NULL THEN {day('linked_on')} ELSE {day('changed_on')} END"
+    days = [day("period_from"), day("continues_from")]
     if kind.has_grounds:
-        is_preapproved = f"""CAST(s.grounds AS TEXT) LIKE '%%"{Ground.PREAPPROVED.value}"%%'"""
-        days.insert(0, f"CASE WHEN {is_preapproved} THEN {_day_sql('applied_on')} END")
+        is_preapproved = f"""CAST({table}.grounds AS TEXT) LIKE '%%"{Ground.PREAPPROVED.value}"%%'"""
+        days.insert(0, f"CASE WHEN {is_preapproved} THEN {day('applied_on')} END")
     return f"COALESCE({', '.join(days)})"
 
 
-def _day_sql(column: str) -> str:
+def _day_sql(table: str, name: str) -> str:
     """Return SQL for the last day that a PartialDateField column (`START/END/…`) can mean.
 
     The SQL gives the start if there is no end, and NULL for a blank value.
     """
+    column = f"{table}.{name}"
     return (
-        f"CASE WHEN SUBSTR(s.{column}, 1, 1) IN ('', '/') THEN NULL"
-        f" WHEN SUBSTR(s.{column}, 12, 1) = '/' THEN SUBSTR(s.{column}, 1, 10) ELSE SUBSTR(s.{column}, 12, 10) END"
+        f"CASE WHEN SUBSTR({column}, 1, 1) IN ('', '/') THEN NULL"
+        f" WHEN SUBSTR({column}, 12, 1) = '/' THEN SUBSTR({column}, 1, 10) ELSE SUBSTR({column}, 12, 10) END"
     )

@@ -8,6 +8,8 @@ from nerima_core.common import fiscal_year
 from nerima_privacy.reports.facts import STOCKS, stocks
 from nerima_privacy.reports.holdings import REGISTERS, holdings
 from registry.activities.statistics import registration_status
+from registry.records.models.linkages import LinkageVersion
+from registry.records.models.renewals import RenewalChoice, RenewalLine
 from tests.records.machine.rows import identity
 
 COLUMNS = [
@@ -50,6 +52,13 @@ def in_force(rows, register, day):
     return [one for one in rows.versions if isinstance(one, model) and one.in_force(day)]
 
 
+def is_a_change(version):
+    """A move and an unchanged renewal are kinds of their own."""
+    if isinstance(version, LinkageVersion):
+        return not RenewalLine.objects.filter(proposal=version.proposal, choice=RenewalChoice.RENEW).exists()
+    return not (getattr(version, "moved", False) or getattr(version, "is_renewal", False))
+
+
 def movements(rows, register, year):
     """New, changed and ended: by comparing the list of each day of the year with that of the day before."""
     first, last = fiscal_year.first_day(year), fiscal_year.last_day(year)
@@ -61,7 +70,7 @@ def movements(rows, register, year):
     ]
     for before, after in pairwise(lists):
         new, ended = new + len(after.keys() - before), ended + len(before.keys() - after)
-        changed += sum(before.get(key, one) != one and not getattr(one, "moved", False) for key, one in after.items())
+        changed += sum(before.get(key, one) != one and is_a_change(one) for key, one in after.items())
     return new, changed, ended
 
 

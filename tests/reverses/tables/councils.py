@@ -1,14 +1,17 @@
 """審議会: meetings, their agenda and results, minutes and follow-ups."""
 
-from datetime import time, timedelta
+from datetime import date, time, timedelta
 
 from councils.agenda import matters
 from councils.agenda.services import agenda, carry_overs, consultation_points
 from councils.agenda.services.matters import bring_matter
+from councils.agenda.services.register_changes import report_register_changes
 from councils.follow_ups import services as follow_ups
 from councils.meetings.services import attendance, meeting_undos, meetings, outcomes
 from councils.minutes.services import minutes, minutes_corrections, utterances
 from councils.models import BlockKind, FollowUpKind, Meeting, Method, Result
+from registry.records.register_changes.events import changes_for
+from registry.records.register_changes.periods import Period
 from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
 from tests.councils.minutes import reworded
 from tests.reverses.pairs import REASON, Pair, in_turn, start
@@ -44,6 +47,12 @@ def put_on_agenda(w):
 
 def add_item(w):
     return agenda.add_item(w.block, title="制度について", actor=w.secretary)
+
+
+def report_changes(w):
+    changes = changes_for(w.secretary, Period(date(2000, 4, 1), DAY))
+    values = {"title": "台帳の異動について", "changes": changes, "conditions": []}
+    return report_register_changes(meeting=w.meeting, **values, actor=w.secretary)
 
 
 def remove_item(w):
@@ -124,6 +133,14 @@ MEETINGS = [
         stays=dict.fromkeys(
             ["Meeting gained status=cancelled *", "list meeting_list gained 状態=中止 *"], "it stays listed as 中止"
         ),
+    ),
+    Pair(
+        "report_register_changes",
+        meeting,
+        report_changes,
+        remove_item,
+        stays={"Presenter gained * name=情報公開課": "it is a part of the removed item, and is read only through that"},
+        logged_as={"report_register_changes": "add_agenda_item"},
     ),
     Pair(
         "add_agenda_item",

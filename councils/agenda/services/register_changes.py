@@ -1,0 +1,44 @@
+"""The service that puts a list of register changes (異動一覧) on a meeting's agenda."""
+
+from collections.abc import Sequence
+
+from django.db import transaction
+
+from councils.agenda.presenter_matching import PresenterMatcher
+from councils.agenda.register_changes import paper_text
+from councils.agenda.services.agenda import add_item, last_block
+from councils.meetings.locks import locked_meeting
+from councils.meetings.notifications import notify_secretariat
+from councils.models import AgendaItem, BlockKind, Meeting
+from councils.models.papers import MAX_FREE_PAPER
+from councils.papers.services import add_paper
+from nerima_core.common.municipality import localize
+from nerima_core.history.errors import DomainError
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
+from registry.records.register_changes.events import Change
+
+
+@transaction.atomic
+def report_register_changes(
+    *, meeting: Meeting, title: str, changes: Sequence[Change], conditions: Sequence[str], actor: User
+) -> AgendaItem:
+    """Add a report to the agenda, with the changes as its paper. Raises DomainError if there are none or too many.
+
+    The paper stores its text, so it prints the same whatever happens in the registers later. It is not final until the
+    secretariat has read it.
+    """
+    rules.require(actor, "report_register_changes", meeting)
+    meeting = locked_meeting(meeting, actor, "add_agenda_item")
+    if not changes:
+        raise DomainError("該当する異動がありません。異動一覧で、期間または条件を指定し直してください。")
+    text = paper_text(changes, conditions, actor)
+    if len(text) > MAX_FREE_PAPER:
+        raise DomainError(
+            f"異動が{len(changes):,}件あり、一つの資料に収まりません。異動一覧で、期間または区分を絞り込んでください。"
+        )
+    presenters = PresenterMatcher().match(localize("情報公開課"), meeting.held_on, is_closed=False)
+    item = add_item(last_block(meeting, BlockKind.REPORT, actor), actor=actor, presenters=presenters, title=title)
+    add_paper(item, title=item.title, text=text, actor=actor)
+    notify_secretariat(item, "が、次第に追加されました。", actor)
+    return item

@@ -1,0 +1,155 @@
+"""Describes register changes in words: the fields that differ, with their texts before and after."""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
+from datetime import timedelta
+from functools import partial
+
+from django.db.models import OuterRef, Subquery
+
+from nerima_core.common.wareki import format_date
+from nerima_core.history.changes import ValueFormatter
+from nerima_core.history.conflicts import Difference
+from nerima_core.history.result_cache import ResultCache
+from nerima_core.organization import rules
+from nerima_core.organization.models import User
+from nerima_core.web.interview import fixture
+from registry.filing.timeline import is_same
+from registry.records.interview import stored_answers
+from registry.records.register_changes.events import Change, Event, Trail
+from registry.records.register_changes.registers import RecordRegister, Register
+
+type Descriptions = dict[Change, list[Difference]]
+type Row = Mapping[str, object]
+
+NOT_SHOWN = "（非表示）"
+_OF_PAGES = ResultCache[Descriptions](room=256)
+
+
+def describe(changes: Sequence[Change], user: User, *, is_cached: bool = False) -> Descriptions:
+    """Return what each change altered, as far as the user may read it. The number of queries has a fixed limit.
+
+    Pass `is_cached` for the rows of one page.
+    """
+    by_register = defaultdict(list)
+    for change in changes:
+        by_register[change.register].append(change)
+    trail: Trail = {}
+    descriptions: Descriptions = {}
+    for register, own in by_register.items():
+        read = partial(_describe_register, register, own, user)
+        descriptions |= _OF_PAGES.get((tuple(own), rules.reach(user)), read, trail) if is_cached else read()
+    return descriptions
+
+
+def _describe_register(register: Register, changes: Sequence[Change], user: User) -> Descriptions:
+    descriptions = _compare_versions(register, [change for change in changes if change.former_version])
+    descriptions |= _describe_corrections(register, [change for change in changes if change.writes], user)
+    descriptions |= _describe_ends(register, [change for change in changes if change.event == Event.ENDED], user)
+    for change in changes:
+        if change.event == Event.NEW:
+            descriptions[change] = [Difference(register.summary_label, "", change.version.summary)]
+        elif change.former_holder:
+            descriptions[change] = [Difference("所管課", change.former_holder.full_name, change.holder.full_name)]
+    return descriptions
+
+
+def _describe_ends(register: Register, changes: Sequence[Change], user: User) -> Descriptions:
+    """Give the reason of each end. That of a record is on the sheet that ends it, which not everybody may open."""
+    reasons: dict[int | None, str] = {}
+    is_record = isinstance(register, RecordRegister)
+    if is_record and (keys := [change.end_version for change in changes if change.end_version]):
+        sheets = rules.permitted(register.model._default_manager.filter(pk__in=keys), user, register.view_permission)
+        reasons = dict(sheets.values_list("pk", "end_reason"))
+    descriptions = {}
+    for change in changes:
+        reason = change.version.end_reason
+        if is_record:
+            last_day = format_date(change.day - timedelta(days=1))
+            if change.end_version:
+                reason = reasons.get(change.end_version) or "終了の手続"
+            else:
+                reason = "提供する課の同意の撤回" if reason else "期間の満了"
+            reason += f"（{last_day}まで）"
+        descriptions[change] = [Difference("終了の理由", "", reason)]
+    return descriptions
+
+
+def _compare_versions(register: Register, changes: Sequence[Change]) -> Descriptions:
+    if not changes:
+        return {}
+    labels = _labels(register, is_correction=False)
+    keys = {key for change in changes for key in (change.version.pk, change.former_version) if key}
+    rows = {row["pk"]: row for row in register.model._default_manager.filter(pk__in=keys).values("pk", *labels)}
+    parts = register.parts(keys)
+    descriptions = {}
+    for change in changes:
+        old, new = change.former_version or 0, change.version.pk
+        descriptions[change] = list(_differences(register, labels, rows[old], rows[new]))
+        if parts.get(old, []) != parts.get(new, []):
+            descriptions[change].append(Difference(register.parts_label, "\n".join(parts[old]), "\n".join(parts[new])))
+    return descriptions
+
+
+def _describe_corrections(register: Register, changes: Sequence[Change], user: User) -> Descriptions:
+    """Compare each corrected version with its history row before, and hide the removed words where need be."""
+    if not changes:
+        return {}
+    labels, history = _labels(register, is_correction=True), register.model.history
+    earlier = history.filter(id=OuterRef("id"), history_id__lt=OuterRef("history_id")).order_by("-history_id")
+    written = history.filter(history_id__in=[write for change in changes for write in change.writes])
+    previous = dict(written.values_list("history_id", Subquery(earlier.values("history_id")[:1])))
+    states = history.filter(history_id__in={*previous, *filter(None, previous.values())})
+    rows = {row["history_id"]: row for row in states.values("history_id", "id", "action_label", *labels)}
+    readable = _with_readable_history(register, {row["id"] for row in rows.values()}, user)
+    descriptions = {}
+    for change in changes:
+        found = []
+        for write in filter(previous.get, change.writes):
+            for difference in _differences(register, labels, rows[previous[write]], rows[write]):
+                found.append(difference if rows[write]["id"] in readable else replace(difference, before=NOT_SHOWN))
+        # A correction of rows in another table, such as an activity's forms, is only named.
+        descriptions[change] = list(dict.fromkeys(found)) or [
+            Difference(rows[change.writes[0]]["action_label"], "", "")
+        ]
+    return descriptions
+
+
+def _with_readable_history(register: Register, keys: Collection[int], user: User) -> set[int]:
+    if not rules.may(user, register.history_page):
+        return set()
+    versions = register.model._default_manager.filter(pk__in=keys)
+    return set(rules.permitted(versions, user, register.history_page).values_list("pk", flat=True))
+
+
+def _labels(register: Register, *, is_correction: bool) -> dict[str, str]:
+    """Return the compared fields with their labels. A link to another row is left to the name printed beside it."""
+    meta = register.model._meta
+    labels = register.compared_fields(is_correction=is_correction)
+    labels = {name: label for name, label in labels.items() if not meta.get_field(name).is_relation}
+    bundles = [field.name for field in meta.fields if hasattr(field, "changed_parts") or field.name == "answers"]
+    return labels | dict.fromkeys(bundles, "")
+
+
+def _differences(register: Register, labels: Mapping[str, str], before: Row, after: Row) -> Iterator[Difference]:
+    formatter = ValueFormatter()
+    for name, label in labels.items():
+        old, new = before[name], after[name]
+        if is_same(old, new):
+            continue
+        field = register.model._meta.get_field(name)
+        if name == "answers":
+            yield from _changed_answers(old, new)  # type: ignore[arg-type]
+        elif hasattr(field, "changed_parts"):
+            yield from (Difference(*part) for part in field.changed_parts(old or {}, new or {}))
+        elif (texts := [formatter.shown(field, value) for value in (old, new)])[0] != texts[1]:  # type: ignore[arg-type]
+            yield Difference(label, *texts)
+
+
+def _changed_answers(before: stored_answers.Stored, after: stored_answers.Stored) -> Iterator[Difference]:
+    old, new = stored_answers.inheritable_answers(before), stored_answers.inheritable_answers(after)
+    for key in old | new:
+        texts = [stored_answers.words(key, answers.get(key, [])) for answers in (old, new)]
+        if texts[0] != texts[1]:
+            yield Difference(fixture("interview")["questions"][key]["label"], *texts)

@@ -1,0 +1,258 @@
+"""The list of register changes (異動一覧): its rows, who sees them, the graphs' figures, and the council's paper."""
+
+from dataclasses import replace
+from datetime import date, datetime
+from types import SimpleNamespace
+
+import pytest
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
+from django.urls import reverse
+from django.utils import timezone
+
+from councils.models import MeetingPaper
+from nerima_core.history.result_cache import ResultCache
+from nerima_core.history.write_context import SYSTEM
+from nerima_core.organization import rules
+from nerima_core.organization.models import Role
+from nerima_core.organization.permissions.grants import own
+from nerima_privacy.reports.pictures import pictures
+from registry.activities import services
+from registry.activities.corrections import correct_activity
+from registry.activities.transfers.services import transfer_activity
+from registry.records.register.services import amending, record_ends
+from registry.records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING, PROVISION
+from registry.records.states import Route, Status
+from tests.councils.factories import TermFactory, meeting_of
+from tests.file_register.factories import changed_file, registered_file
+from tests.organization.factories import DepartmentFactory, person
+from tests.records import factories as records
+from tests.registry.factories import registered_activity, submitted_change_of
+from tests.seeds import seed_layouts
+from tests.wards import shared
+
+pytestmark = pytest.mark.django_db
+URL = "/register-changes/"
+YEAR = {"year": 2022}
+
+
+def a_year_of_changes():
+    """One of each kind in the fiscal year 2022. Activities and files are submitted in time, before it begins."""
+    seed_layouts(SYSTEM)
+    tax, school = DepartmentFactory(name="税務課"), DepartmentFactory(name="学務課")
+    with pytest.MonkeyPatch.context() as patched:
+        patched.setattr(timezone, "now", lambda: datetime(2021, 3, 1, tzinfo=timezone.get_default_timezone()))
+        activity = registered_activity(tax, name="軽自動車税に関する業務", number_as_printed="1303-01")
+        file = registered_file(tax, date(2021, 4, 1), name="健診ファイル", scope="40歳以上の区民")
+        changed_file(file, date(2022, 12, 15), scope="30歳以上の区民")
+        secret = {"is_withheld": True, "withholding_reason": "事務に支障があるため"}
+        registered_file(tax, date(2022, 5, 1), name="内偵ファイル", purpose="内偵のため", **secret)
+        ending = registered_activity(school, name="給付金の業務")
+        services.abolish_activity(ending, on=date(2022, 10, 1), reason="支給が完了したため", actor=SYSTEM)
+    late = submitted_change_of(registered_activity(school, name="就学援助の業務"), items="氏名、住所、生年月日、所得")
+    services.register_activity(late, on=date(2022, 8, 1), actor=SYSTEM)
+    contract = records.the_record(records.decided(OUTSOURCING, department=tax, activity_number="1303-01"))
+    change = records.change_of(
+        contract, continues_from="令和4年9月1日", items="住所、氏名、生年月日、受診歴", media="紙"
+    )
+    records.carry_on(change, Status.DECIDED)
+    records.reported(department=school)  # it runs out on March 31, 2022
+    provision = records.the_record(records.proposal_in(Status.DECIDED, PROVISION, department=school))
+    end = record_ends.end_record(
+        provision,
+        title="終了",
+        ends_on=date(2023, 1, 31),
+        reason="協議会が解散したため",
+        actor=person(Role.CLERK, school),
+    )
+    records.accepted_under_the_act(end, Route.NOTIFICATION)  # filed on April 3, 2023
+    transfer_activity(activity, department=school, on=date(2023, 1, 1), reason="事務の移管", actor=SYSTEM)
+    records.draft(OUT_OF_PURPOSE, department=tax, activity_name="下書きの業務")
+    return SimpleNamespace(tax=tax, school=school, contract=contract, activity=activity)
+
+
+_rows, ward = shared(a_year_of_changes)
+
+
+def rows_of(client, **query):
+    response = client.get(URL, {**query, "format": "json"})
+    assert response.status_code == 200, response.text
+    return response.json()["rows"]
+
+
+def cells(rows, *headings):
+    return sorted(tuple(row[heading] for heading in headings) for row in rows)
+
+
+@pytest.fixture
+def office(client):
+    client.force_login(person(Role.OFFICE))
+    return client
+
+
+def limit_clerks_to_their_own(monkeypatch, action):
+    """Today's table lets all staff read every accepted entry and its history. The list must follow a stricter one."""
+    rule = rules.RULES[action]
+    monkeypatch.setitem(rules.RULES, action, replace(rule, grants={**rule.grants, Role.CLERK: own()}))
+    ResultCache.forget_all()
+
+
+@pytest.fixture(autouse=True)
+def _no_result_of_another_permission_table():
+    yield
+    ResultCache.forget_all()
+
+
+def correct_both(ward):
+    ward.contract.refresh_from_db()
+    ward.activity.refresh_from_db()
+    amending.correct_record(
+        ward.contract,
+        values={"activity_name": "軽自動車税の業務"},
+        reason="誤記",
+        lock=ward.contract.lock,
+        actor=person(Role.OFFICE),
+    )
+    correct_activity(
+        ward.activity, values={"media": "電磁的記録"}, lock=ward.activity.lock, reason="誤記", actor=SYSTEM
+    )
+
+
+def test_lists_what_began_changed_moved_and_ended_on_the_day_it_took_effect(ward, office):
+    rows = rows_of(office, **YEAR)
+    assert [row["異動日"] for row in rows][:2] == ["R5.2.1", "R5.1.1"]
+    assert cells(rows, "区分", "台帳", "異動日", "名称", "事後届出") == sorted(
+        [
+            ("新規", "外部委託", "R4.4.1", "軽自動車税事務等委託", "なし"),
+            ("新規", "外部提供", "R4.4.1", "見守りに関する業務", "なし"),
+            ("新規", "個人情報ファイル", "R4.5.1", "内偵ファイル", "なし"),
+            ("変更", "業務登録", "R4.8.1", "就学援助の業務", "あり"),
+            ("変更", "外部委託", "R4.9.1", "軽自動車税事務等委託", "なし"),
+            ("変更", "個人情報ファイル", "R4.12.15", "健診ファイル", "なし"),
+            ("移管", "業務登録", "R5.1.1", "軽自動車税に関する業務", "なし"),
+            ("移管", "外部委託", "R5.1.1", "軽自動車税事務等委託", "なし"),
+            ("終了", "目的外利用", "R4.4.1", "児童生徒指導上の課題対応に関する業務", "なし"),
+            ("終了", "業務登録", "R4.10.1", "給付金の業務", "なし"),
+            ("終了", "外部提供", "R5.2.1", "見守りに関する業務", "あり"),
+        ]
+    )
+    words = {(row["区分"], row["台帳"]): (row["項目"], row["変更前"], row["変更後"]) for row in rows}
+    assert words["変更", "個人情報ファイル"] == ("記録範囲", "40歳以上の区民", "30歳以上の区民")
+    assert words["変更", "外部委託"] == (
+        "取り扱う個人情報\n記録媒体",
+        "【取り扱う個人情報】住所、氏名、生年月日\n【記録媒体】",
+        "【取り扱う個人情報】住所、氏名、生年月日、受診歴\n【記録媒体】紙",
+    )
+    assert words["移管", "外部委託"] == ("所管課", ward.tax.full_name, ward.school.full_name)
+    assert words["終了", "目的外利用"][2] == "期間の満了（令和4年3月31日まで）"
+    assert words["終了", "外部提供"][2] == "協議会が解散したため（令和5年1月31日まで）"
+    assert words["終了", "業務登録"][2] == "支給が完了したため"
+    holders = {row["区分"]: row["所管課"] for row in rows if row["台帳"] == "外部委託"}
+    assert holders == {"新規": ward.tax.full_name, "変更": ward.tax.full_name, "移管": ward.school.full_name}
+
+
+def test_the_page_shows_the_first_changed_field_and_counts_the_others(ward, office):
+    page = office.get(URL, YEAR).text
+    for part in ("主な異動 11件", "移管 2件", '<b class="chg">受診歴</b>', "ほか1欄", "事後届出", "審議会の次第に追加"):
+        assert part in page
+
+
+@pytest.mark.parametrize(
+    ("query", "count"),
+    [
+        ({"from": "R4.9.1", "to": "R4.10.1"}, 2),
+        ({"year": "days", "to": "R4.4.30"}, 3),
+        ({**YEAR, "from": "R4.9.1", "event": "ended"}, 3),
+        ({**YEAR, "q": "軽自動車 民間"}, 3),
+        ({**YEAR, "f.台帳": "業務登録", "f.事後届出": "1"}, 1),
+    ],
+)
+def test_narrows_by_period_kind_words_and_columns(ward, office, query, count):
+    assert len(rows_of(office, **query)) == count
+
+
+@pytest.mark.parametrize("query", [{"from": "R4.13.1"}, {"from": "R5.1.1", "to": "R4.1.1"}, {"year": "0000"}])
+def test_a_period_that_is_not_understood_is_named_and_gives_no_file(ward, office, query):
+    response = office.get(URL, query | {"export": "csv-utf8"})
+    assert "指定した期間は、適用していません。" in response.text
+    assert "審議会の次第に追加" not in response.text
+    assert office.get(URL, query | {"format": "json"}).status_code == 400
+
+
+def test_a_correction_is_one_row_that_is_left_out_at_first(ward, office):
+    correct_both(ward)
+    assert rows_of(office) == []
+    assert cells(rows_of(office, event="all"), "区分", "台帳", "変更前", "変更後") == [
+        ("正誤", "外部委託", "軽自動車税に関する業務", "軽自動車税の業務"),
+        ("正誤", "業務登録", "文書", "電磁的記録"),
+    ]
+    assert len(rows_of(office, **{"f.区分": "正誤"})) == 2
+
+
+def test_removed_words_need_the_right_to_read_the_entrys_history(ward, client, monkeypatch):
+    correct_both(ward)
+    client.force_login(person(Role.CLERK, DepartmentFactory(name="保育課")))
+    limit_clerks_to_their_own(monkeypatch, "activity_history")
+    rows = rows_of(client, event="corrected", **{"f.台帳": "業務登録"})
+    assert cells(rows, "変更前", "変更後") == [("（非表示）", "電磁的記録")]
+    assert "文書" not in client.get(URL, {"event": "corrected"}).text.partition("<tbody>")[2].partition("</tbody>")[0]
+
+
+def test_a_department_sees_the_entries_and_reasons_that_it_may_open(ward, client, monkeypatch):
+    client.force_login(person(Role.CLERK, ward.tax))
+    rows = rows_of(client, **YEAR)
+    assert len(rows) == 11
+    assert "解散" not in str(rows)  # the sheet that ends a record is open only to its own department
+    assert "審議会の次第に追加" not in client.get(URL, YEAR).text
+    assert len(rows_of(client, **YEAR, own=1)) == 6
+    limit_clerks_to_their_own(monkeypatch, "view_provisionversion")
+    assert {row["台帳"] for row in rows} - {row["台帳"] for row in rows_of(client, **YEAR)} == {"外部提供"}
+
+
+def test_each_figure_of_the_graphs_links_to_its_rows(ward, office):
+    (table,) = (one for one in pictures(2022, timezone.localdate()) if one.code == "registers")
+    figures = [cell for line in table.lines for cell in line.cells[1:] if cell.number is not None]
+    assert sum(cell.number for cell in figures) == 9
+    for cell in figures:
+        assert office.get(f"{cell.url}&format=json").json()["count"] == cell.number
+
+
+def test_the_queries_do_not_grow_with_the_rows(ward, office):
+    def queries():
+        with CaptureQueriesContext(connection) as captured:
+            office.get(URL, {**YEAR, "event": "all"})
+            office.get(URL, {**YEAR, "event": "all", "export": "csv-utf8"})
+        return len(captured)
+
+    queries()
+    few = queries()
+    for number in range(3):
+        changed_file(
+            registered_file(ward.tax, date(2021, 4, 1), name=f"ファイル{number}"), date(2022, 6, 1), scope="区民"
+        )
+    queries()
+    assert queries() == few
+
+
+def test_the_list_becomes_a_paper_that_keeps_its_text_and_leaves_out_what_is_withheld(ward, client):
+    meeting = meeting_of(TermFactory())
+    client.force_login(person(Role.SECRETARIAT))
+    url = reverse("report_register_changes") + "?year=2022&f.区分=新規&f.区分=変更"
+    assert "6件の異動" in client.get(url).text
+    assert client.post(url, {"meeting": meeting.pk, "title": "台帳の異動について"}).status_code == 303
+    paper = MeetingPaper.objects.get(item__meeting=meeting, item__block__kind="report", is_ready=False)
+    for words in ("令和4年4月1日から令和5年3月31日まで", "新規（3件）", "記録範囲：40歳以上の区民 → 30歳以上の区民"):
+        assert words in paper.text
+    assert "内偵" not in paper.text
+    assert "給付金" not in paper.text
+    changed_file(registered_file(ward.tax, date(2021, 4, 1)), date(2022, 6, 1), scope="区民")
+    assert MeetingPaper.objects.get(pk=paper.pk).text == paper.text
+
+
+@pytest.mark.parametrize("query", ["?year=1999", "?year=2022&f.区分=なし"])
+def test_an_empty_or_misunderstood_list_is_not_put_on_the_agenda(ward, office, query):
+    meeting = meeting_of(TermFactory())
+    response = office.post(reverse("report_register_changes") + query, {"meeting": meeting.pk, "title": "異動"})
+    assert response.status_code == 422
+    assert "指定し直してください" in response.text
+    assert not meeting.items.exists()

@@ -230,6 +230,15 @@ class TestASheetOfFourRows:
         pdf = clerk.get(reverse("print_survey_sheet", args=[sheet.pk])).content
         assert "計に含めていません" in text_of(pdf).replace("\n", "")
 
+    def test_the_rows_answer_how_many_persons_went_to_whom_and_on_what_ground(self, sheet):
+        office, url = signed_in(person(Role.OFFICE)), reverse("survey_row_list", args=[sheet.survey_id])
+        assert url in page(office, "survey_list")
+        assert "未集計（ほかに未提出 2件）" in office.get(url).text
+        row = submitted_sheet(sheet, persons=1234).rows.get(provision__isnull=False, by_consent=False)
+        answer = office.get(url, {"q": row.counterpart, "kind": "provision", "format": "json"}).json()
+        assert row.grounds in [one["根拠"] for one in answer["rows"]]
+        assert {"label": "延べ人数の合計", "text": "1,234人"} in answer["conditions"]
+
     def test_the_sheet_prints_each_row_its_sums_and_that_its_number_is_provisional(self, sheet):
         sheet = submitted_sheet(sheet, persons=1234, note="窓口")
         answer = signed_in(person(Role.CLERK, sheet.department)).get(reverse("print_survey_sheet", args=[sheet.pk]))

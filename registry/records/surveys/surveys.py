@@ -239,6 +239,15 @@ def totals(year: int) -> Totals:
     return Totals(**sums, **counts)
 
 
+def describe_sum(rows: QuerySet[SurveyRow]) -> str:
+    """Return the rows' total number of persons as `totals` counts it, and how many rows are still unknown."""
+    is_submitted = Q(sheet__status=SheetStatus.SUBMITTED)
+    asked = rows.filter(in_scope=True, by_consent=False)
+    found = asked.aggregate(total=Sum("persons", filter=is_submitted), unknown=Count("pk", filter=~is_submitted))
+    total = "未集計" if found["total"] is None else f"{found['total']:,}人"
+    return total + (f"（ほかに未提出 {found['unknown']:,}件）" if found["unknown"] else "")
+
+
 def with_counts(sheets: QuerySet) -> QuerySet:
     """Sheets with `asked` rows that must be answered, `answered` ones among them, and 延べ人数 of both kinds."""
     asked = Q(rows__in_scope=True, rows__by_consent=False)

@@ -3,15 +3,16 @@
 from dataclasses import replace
 from typing import Any
 
-from django.db.models import Count, F, Q
+from django.db.models import Count, F, OuterRef, Q, Subquery
 from django.utils.functional import cached_property
 
 from nerima_core.common.paging import ListPage
 from nerima_core.organization import rules
-from nerima_core.web.columns import NUMBER, Column, state_column
-from nerima_core.web.filters import ChipFilter
+from nerima_core.web.columns import NUMBER, Column, ColumnKind, state_column
+from nerima_core.web.filters import ChipFilter, SearchFilter
 from nerima_core.web.forms import MoveDueForm
 from nerima_core.web.lists import ListView
+from nerima_core.web.routes import link_to
 from nerima_core.web.service_views import ServiceFormView
 from registry.records.models import SheetStatus, Survey, SurveyPolicy, SurveyRow
 from registry.records.surveys import surveys
@@ -33,7 +34,15 @@ class SurveyListView(ListView):
     title = "状況調査"
     caption = "状況調査の一覧。新しい年度の順。"
     queryset = Survey.objects.annotate(
-        sheet_count=Count("sheets"), submitted_count=Count("sheets", filter=Q(sheets__status=SheetStatus.SUBMITTED))
+        sheet_count=Count("sheets"),
+        submitted_count=Count("sheets", filter=Q(sheets__status=SheetStatus.SUBMITTED)),
+        row_count=Subquery(
+            SurveyRow.objects.filter(survey=OuterRef("pk"))
+            .order_by()
+            .values("survey")
+            .annotate(n=Count("pk"))
+            .values("n")
+        ),
     )
     ordering = ["-fiscal_year"]
     columns = [
@@ -42,6 +51,12 @@ class SurveyListView(ListView):
         Column("回答期限", "due_on", "num"),
         replace(state_column(), value="get_status_display"),
         Column("提出", lambda survey: f"{survey.submitted_count}／{survey.sheet_count}課", "num"),
+        Column(
+            "提供先・根拠別の人数",
+            lambda survey: f"全{survey.row_count or 0:,}行",
+            link=link_to("survey_row_list"),
+            expression=False,
+        ),
     ]
     create = ("open_survey", "調査を開始")
 
@@ -112,6 +127,7 @@ class SurveyRowListView(OfSurveyView):
         Column("所管課", "sheet.department.full_name"),
         Column("区分", "kind_label", "nowrap"),
         Column("提供する業務・提供先", "counterpart"),
+        Column("根拠", "grounds", heading=_WIDE, kind=ColumnKind.CHOICE),
         Column("延べ人数", "persons", NUMBER),
         Column("回数", "times", NUMBER),
         Column("終了日", "ended_on", "num", export_label="終了した日"),
@@ -119,7 +135,10 @@ class SurveyRowListView(OfSurveyView):
         Column("増減の理由", "jump_reason", heading=_WIDE),
         Column("調査の対象", _scope, heading=_WIDE, export_value=lambda row: _scope(row, _BY_CONSENT_IN_FILES)),
     ]
-    filters = [ChipFilter("kind", choices=[("", "すべて"), ("use", "目的外利用"), ("provision", "外部提供")])]
+    filters = [
+        SearchFilter(label="業務、提供先、根拠で検索", fields=("activity_name", "counterpart", "grounds")),
+        ChipFilter("kind", choices=[("", "すべて"), ("use", "目的外利用"), ("provision", "外部提供")]),
+    ]
 
     @property
     def title(self) -> str:
@@ -133,6 +152,12 @@ class SurveyRowListView(OfSurveyView):
 
     def get_export_title(self) -> str:
         return f"{self.survey.year_label}状況調査_全行"
+
+    def get_conditions(self) -> list[tuple[str, str]]:
+        return [*super().get_conditions(), ("延べ人数の合計", surveys.describe_sum(self.listed))]
+
+    def page_context(self, page: ListPage) -> dict[str, Any]:
+        return super().page_context(page) | {"persons": surveys.describe_sum(self.listed)}
 
 
 class OpenSurveyView(ServiceFormView):

@@ -91,9 +91,7 @@ def test_nor_on_what_is_typed_or_left_open():
 
 
 def test_no_page_shows_an_unconfirmed_answer_as_passed(client):
-    proposal = answer_all(client, start(client, "outsourcing"), **KNOWN | {"sensitive_data": "yes"})[0].context[
-        "proposal"
-    ]
+    proposal = answer_all(client, start(client, "outsourcing"), items="氏名", **KNOWN)[0].context["proposal"]
     record, url = the_record(proposal), reverse("request_approval", args=[proposal.pk])
     page = client.get(url)
     passed = " ".join(one.rule.name for one in page.context["checks"].clear)
@@ -138,7 +136,8 @@ def test_a_choice_whose_sentence_was_reworded_says_so_on_each_sheet_that_has_it(
     ],
 )
 def test_the_missing_sheet_is_offered_and_asks_only_what_is_new(client, first, choice, missing, left):
-    last, _ = answer_all(client, start(client, first), linkage_end="open", sensitive_data="yes", **choice)
+    plain = {"items": "氏名", "provided_items": "氏名", "sensitive_data": "no"}
+    last, _ = answer_all(client, start(client, first), linkage_end="open", **plain, **choice)
     proposal = last.context["proposal"]
     drafting.remove_record(proposal.records()[1], actor=person(Role.CLERK, proposal.department))
     last = client.get(last.request["PATH_INFO"])

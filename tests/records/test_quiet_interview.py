@@ -65,7 +65,7 @@ def test_removing_an_item_asks_again_only_what_it_can_change(client, items, stor
     assert (record.items == items, record.sensitive_data) == (not refused, stored["sensitive_data"])
 
 
-@pytest.mark.parametrize("kind", [OUT_OF_PURPOSE, OUTSOURCING, PROVISION], ids=str)
+@pytest.mark.parametrize("kind", [OUT_OF_PURPOSE, OUTSOURCING, PROVISION], ids=lambda kind: kind.code)
 def test_a_period_and_its_alternative_stand_side_by_side_and_neither_is_required(client, kind):
     page = client.get(page_url(drafted(client, kind, continues_from="", period_from="", period_to="")))
     assert [page.context["form"][name].need for name in ("period_from", "period_to", "continues_from")] == [""] * 3
@@ -77,7 +77,7 @@ def test_a_choice_says_that_it_adds_a_sheet(client):
     assert "「保存する」の場合は、外部委託記録票も作成します。" in form["cloud"].help_text
 
 
-@pytest.mark.parametrize(("kind", "other"), [(OUT_OF_PURPOSE, "act_public_body"), (PROVISION, "act_internal")], ids=str)
+@pytest.mark.parametrize(("kind", "other"), [(OUT_OF_PURPOSE, "act_public_body"), (PROVISION, "act_internal")])
 def test_the_grounds_of_article_69_come_in_its_order_with_an_example_each(client, kind, other):
     page = client.get(page_url(drafted(client, kind, **made.UNDER_THE_ACT[kind.code])))
     boxes = html.fromstring(page.text).xpath("//input[@name='grounds'][starts-with(@value, 'act_')]")

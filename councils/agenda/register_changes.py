@@ -31,14 +31,15 @@ def paper_text(changes: Sequence[Change], conditions: Sequence[str], user: User)
         valid_from=None
     )
     withheld = list(withholding.values_list("file", "is_withheld"))
-    unnamed, undescribed = {file for file, is_whole in withheld if is_whole}, {file for file, _ in withheld}
+    unnamed = {file for file, is_whole in withheld if is_whole}
+    undescribed = {file for file, _ in withheld}
     internal = {field.label for field in defined_fields() if not field.is_public}
 
     def table_row(change: Change) -> str:
         file = change.version.entry if change.register is FILES else None
         name = _LEFT_OUT if file in unnamed else change.version.name
         when = format_date(change.day) + (f"（{late_filings.MARK}）" if change.is_late else "")
-        words = [_in_words(change, one, is_internal=one.label in internal) for one in descriptions[change]]
+        words = [_in_words(change, part, is_internal=part.label in internal) for part in descriptions[change]]
         # A line whose first cell is empty continues the row above.
         lines = [(f"{name}（{change.register.label}）", f"{when}、{change.holder.name}")]
         lines += [("", text) for text in ([_LEFT_OUT] if file in undescribed else words)]

@@ -17,11 +17,14 @@ MOST = 7
 
 def change_lines(ward: BenchWard) -> Iterator[Line]:
     """Yield the lines of one fiscal year's page, Excel and PDF. The files are compared with as many contracts."""
-    office, rounds = Visitor(ward.office), min(ROUNDS, ward.most_rounds)
-    path, register = reverse("register_changes"), reverse("outsourcing_list")
+    office = Visitor(ward.office)
+    rounds = min(ROUNDS, ward.most_rounds)
+    path = reverse("register_changes")
+    register = reverse("outsourcing_list")
     url = f"{path}?year={YEAR}"
     office.require_rows(url)
-    page, floor = office.getter(url), office.getter(register)
+    page = office.getter(url)
+    floor = office.getter(register)
 
     yield timed("異動一覧／外部委託の一覧", page, floor, target=TO_REGISTER, rounds=rounds)
     # A period that was not requested lately is not cached, as if all six registers had just changed.

@@ -39,7 +39,8 @@ YEAR = {"year": 2022}
 def a_year_of_changes():
     """One of each kind in the fiscal year 2022. Activities and files are submitted in time, before it begins."""
     seed_layouts(SYSTEM)
-    tax, school = DepartmentFactory(name="税務課"), DepartmentFactory(name="学務課")
+    tax = DepartmentFactory(name="税務課")
+    school = DepartmentFactory(name="学務課")
     with pytest.MonkeyPatch.context() as patched:
         patched.setattr(timezone, "now", lambda: datetime(2021, 3, 1, tzinfo=timezone.get_default_timezone()))
         activity = registered_activity(tax, name="軽自動車税に関する業務", number_as_printed="1303-01")

@@ -84,20 +84,20 @@ def _word_columns(differences: Callable[[Change], Sequence[Difference]]) -> list
     return [
         Column(
             "項目",
-            lambda change: "\n".join(one.label for one in differences(change)),
+            lambda change: "\n".join(field.label for field in differences(change)),
             "muted",
             html=lambda change: _first_label(change, differences(change)),
             expression=False,
         ),
         Column(
             "変更前",
-            lambda change: _all_texts(differences(change), lambda one: one.before),
+            lambda change: _all_texts(differences(change), lambda field: field.before),
             html=lambda change: _first_before(differences(change)),
             expression=False,
         ),
         Column(
             "変更後",
-            lambda change: _all_texts(differences(change), lambda one: one.after),
+            lambda change: _all_texts(differences(change), lambda field: field.after),
             html=lambda change: _first_after(differences(change)),
             expression=False,
         ),
@@ -117,7 +117,7 @@ def _event_chip(event: Event, *, is_late: bool) -> SafeString:
 def _all_texts(differences: Sequence[Difference], side: Callable[[Difference], str]) -> str:
     if len(differences) == 1:
         return side(differences[0])
-    return "\n".join(f"【{one.label}】{side(one)}" for one in differences)
+    return "\n".join(f"【{field.label}】{side(field)}" for field in differences)
 
 
 def _first_label(change: Change, differences: Sequence[Difference]) -> SafeString:
@@ -128,7 +128,7 @@ def _first_label(change: Change, differences: Sequence[Difference]) -> SafeStrin
         '{}<span class="two"><a href="{}" title="{}">ほか{}欄</a></span>',
         first.label,
         _url(change),
-        "、".join(one.label for one in others),
+        "、".join(field.label for field in others),
         len(others),
     )
 

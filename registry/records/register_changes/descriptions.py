@@ -60,7 +60,7 @@ def _describe_ends(register: Register, changes: Sequence[Change], user: User) ->
     reasons: dict[int | None, str] = {}
     is_record = isinstance(register, RecordRegister)
     if is_record and (keys := [change.end_version for change in changes if change.end_version]):
-        sheets = rules.permitted(register.model._default_manager.filter(pk__in=keys), user, register.view_permission)
+        sheets = rules.permitted(register.rows.filter(pk__in=keys), user, register.view_permission)
         reasons = dict(sheets.values_list("pk", "end_reason"))
     descriptions = {}
     for change in changes:
@@ -81,11 +81,12 @@ def _compare_versions(register: Register, changes: Sequence[Change]) -> Descript
         return {}
     labels = _labels(register, is_correction=False)
     keys = {key for change in changes for key in (change.version.pk, change.former_version) if key}
-    rows = {row["pk"]: row for row in register.model._default_manager.filter(pk__in=keys).values("pk", *labels)}
+    rows = {row["pk"]: row for row in register.rows.filter(pk__in=keys).values("pk", *labels)}
     parts = register.parts(keys)
     descriptions = {}
     for change in changes:
-        old, new = change.former_version or 0, change.version.pk
+        old = change.former_version or 0
+        new = change.version.pk
         descriptions[change] = list(_differences(register, labels, rows[old], rows[new]))
         if parts.get(old, []) != parts.get(new, []):
             descriptions[change].append(Difference(register.parts_label, "\n".join(parts[old]), "\n".join(parts[new])))
@@ -96,7 +97,8 @@ def _describe_corrections(register: Register, changes: Sequence[Change], user: U
     """Compare each corrected version with its history row before, and hide the removed words where need be."""
     if not changes:
         return {}
-    labels, history = _labels(register, is_correction=True), register.model.history
+    labels = _labels(register, is_correction=True)
+    history = register.model.history
     earlier = history.filter(id=OuterRef("id"), history_id__lt=OuterRef("history_id")).order_by("-history_id")
     written = history.filter(history_id__in=[write for change in changes for write in change.writes])
     previous = dict(written.values_list("history_id", Subquery(earlier.values("history_id")[:1])))
@@ -119,7 +121,7 @@ def _describe_corrections(register: Register, changes: Sequence[Change], user: U
 def _with_readable_history(register: Register, keys: Collection[int], user: User) -> set[int]:
     if not rules.may(user, register.history_page):
         return set()
-    versions = register.model._default_manager.filter(pk__in=keys)
+    versions = register.rows.filter(pk__in=keys)
     return set(rules.permitted(versions, user, register.history_page).values_list("pk", flat=True))
 
 
@@ -135,20 +137,22 @@ def _labels(register: Register, *, is_correction: bool) -> dict[str, str]:
 def _differences(register: Register, labels: Mapping[str, str], before: Row, after: Row) -> Iterator[Difference]:
     formatter = ValueFormatter()
     for name, label in labels.items():
-        old, new = before[name], after[name]
+        old = before[name]
+        new = after[name]
         if is_same(old, new):
             continue
-        field = register.model._meta.get_field(name)
+        field = register.field(name)
         if name == "answers":
             yield from _changed_answers(old, new)  # type: ignore[arg-type]
         elif hasattr(field, "changed_parts"):
             yield from (Difference(*part) for part in field.changed_parts(old or {}, new or {}))
-        elif (texts := [formatter.shown(field, value) for value in (old, new)])[0] != texts[1]:  # type: ignore[arg-type]
-            yield Difference(label, *texts)
+        elif formatter.shown(field, old) != formatter.shown(field, new):
+            yield Difference(label, formatter.shown(field, old), formatter.shown(field, new))
 
 
 def _changed_answers(before: stored_answers.Stored, after: stored_answers.Stored) -> Iterator[Difference]:
-    old, new = stored_answers.inheritable_answers(before), stored_answers.inheritable_answers(after)
+    old = stored_answers.inheritable_answers(before)
+    new = stored_answers.inheritable_answers(after)
     for key in old | new:
         texts = [stored_answers.words(key, answers.get(key, [])) for answers in (old, new)]
         if texts[0] != texts[1]:

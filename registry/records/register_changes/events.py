@@ -73,11 +73,14 @@ def changes_for(user: User, period: Period, *, with_corrections: bool = False) -
     """
     trail: Trail = {}
     changes: list[Change] = []
-    for register in (one for one in REGISTERS if rules.may(user, one.list_page)):
+    finders = [_filed_changes, _corrections] if with_corrections else [_filed_changes]
+    for register in REGISTERS:
+        if not rules.may(user, register.list_page):
+            continue
         closed = _closed_versions(user, register, trail)
-        for find in (_filed_changes, _corrections) if with_corrections else (_filed_changes,):
+        for find in finders:
             found = _CHANGES.get((find, register, period), partial(find, register, period, trail), trail)
-            changes += (one for one in found if one.version.pk not in closed and one.former_version not in closed)
+            changes += (row for row in found if row.version.pk not in closed and row.former_version not in closed)
     return sorted(changes, key=attrgetter("day"), reverse=True)
 
 
@@ -87,7 +90,7 @@ def _closed_versions(user: User, register: Register, trail: Trail) -> set[int]:
         return set()
 
     def read() -> set[int]:
-        dated = register.model._default_manager.filter(valid_from__isnull=False).order_by()
+        dated = register.rows.filter(valid_from__isnull=False).order_by()
         permitted = rules.permitted(dated, user, register.view_permission)
         return set(dated.exclude(pk__in=permitted.values("pk")).values_list("pk", flat=True))
 
@@ -109,7 +112,8 @@ def _filed_changes(register: Register, period: Period, trail: Trail) -> list[Cha
 
 
 def _timeline_changes(register: Register, period: Period, holders: Holders) -> Iterator[Change]:
-    transfer_days, succeeded = holders.transfer_days(period), holders.succeeded_in(period)
+    transfer_days = holders.transfer_days(period)
+    succeeded = holders.succeeded_in(period)
     may_move = Q(followed_activity__in=list(transfer_days)) | Q(filer__in=succeeded) | Q(owner__in=succeeded)
     overlaps = Q(valid_from__lte=period.last) & (Q(valid_to=None) | Q(valid_to__gte=period.first))
     versions = register.versions(Q(valid_from__range=period) | Q(valid_to__range=period) | (may_move & overlaps))
@@ -132,7 +136,8 @@ def _changes_on(day: date, line: Sequence[Version], register: Register, holders:
     before = next((version for version in line if version.in_force(eve)), None)
     after = next((version for version in line if version.in_force(day)), None)
     if before and after:
-        holder, former_holder = holders.holder_on(after, day), holders.holder_on(before, eve)
+        holder = holders.holder_on(after, day)
+        former_holder = holders.holder_on(before, eve)
         if before is not after and not after.is_move:
             event = Event.RENEWED if after.is_renewal else Event.CHANGED
             yield Change(day, event, register, after, holder, bool(after.is_late), former_version=before.pk)
@@ -165,7 +170,7 @@ def _corrections(register: Register, period: Period, trail: Trail) -> list[Chang
     holders = _HOLDERS.get(None, Holders, trail)
     changes = []
     for (day, *_), written in corrections.items():
-        version = max((version for _, version in written), key=lambda one: one.valid_from)
+        version = max((version for _, version in written), key=attrgetter("valid_from"))
         keys = tuple(write for write, _ in written)
         changes.append(Change(day, Event.CORRECTED, register, version, holders.holder_on(version, day), writes=keys))
     return changes

@@ -40,7 +40,7 @@ class Holders:
         versions = dated.filter(activity__in=moved.values("activity")).order_by("valid_from")
         self._courses: dict[int | None, list[tuple[date, int]]] = defaultdict(list)
         for activity, day, department in versions.values_list("activity", "valid_from", "department"):
-            self._courses[activity].append((day, department))
+            self._courses[activity].append((day or date.min, department))
 
     def holder_on(self, version: Version, day: date) -> Holder:
         """Return the department that is responsible for the version on `day`."""

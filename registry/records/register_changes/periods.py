@@ -10,7 +10,9 @@ from nerima_core.common import fiscal_year
 from nerima_core.common.formfields import WholeDateField
 from nerima_core.common.wareki import FIRST_DAY, format_date
 
-YEAR, FIRST, LAST = "year", "from", "to"
+YEAR = "year"
+FIRST = "from"
+LAST = "to"
 BY_DAYS = "days"  # the value of `year` that asks for two dates
 
 

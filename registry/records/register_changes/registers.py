@@ -4,13 +4,14 @@ from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
-from typing import ClassVar, NamedTuple
+from typing import ClassVar, NamedTuple, cast
 
-from django.db.models import BigIntegerField, Exists, F, OuterRef, Q, QuerySet, Subquery, Value
+from django.db.models import BigIntegerField, Exists, F, Field, OuterRef, Q, QuerySet, Subquery, Value
 from django.db.models.expressions import Combinable
 from django.db.models.functions import Cast, Coalesce, NullIf, TruncDate
 from django.urls import reverse
 
+from nerima_core.history.changes import label_of
 from nerima_core.history.versions import VersionModel
 from registry.activities import services as activities
 from registry.activities.models import ActivityVersion, CollectingForm
@@ -80,20 +81,28 @@ class Register:
     def view_permission(self) -> str:
         return f"view_{self.model._meta.model_name}"
 
+    def field(self, name: str) -> Field:
+        return cast(Field, self.model._meta.get_field(name))
+
+    @property
+    def rows(self) -> QuerySet:
+        """All the versions of the register."""
+        return self.model._default_manager.all()
+
     def versions(self, condition: Q) -> list[Version]:
         """Return the versions that are in force on some day and meet `condition`, in one query.
 
         `condition` may name the aliases `filer`, `owner` and `followed_activity`.
         """
-        columns = {"pk": F("pk"), "entry": F(self.identity), "valid_from": F("valid_from"), "valid_to": F("valid_to")}
-        columns = {**columns, **self.columns()}
-        rows = self.model._default_manager.filter(Q(valid_to=None) | Q(valid_to__gt=F("valid_from")))
+        paths = {"pk": "pk", "entry": self.identity, "valid_from": "valid_from", "valid_to": "valid_to"}
+        columns = {name: F(path) for name, path in paths.items()} | self.columns()
+        rows = self.rows.filter(Q(valid_to=None) | Q(valid_to__gt=F("valid_from")))
         rows = rows.alias(filer=columns["filer"], owner=columns["owner"], followed_activity=columns["activity"])
         rows = rows.filter(condition, valid_from__isnull=False).order_by()
         named = {f"version_{name}": columns[name] for name in Version._fields}
         return list(map(Version._make, rows.annotate(**named).values_list(*named)))
 
-    def columns(self) -> Mapping[str, Combinable]:
+    def columns(self) -> dict[str, Combinable | Q]:
         """Return an expression for each field of `Version` from `name` on."""
         raise NotImplementedError
 
@@ -121,7 +130,7 @@ class FiledRegister(Register):
     editable: Sequence[str]
     end_reason: str
 
-    def columns(self) -> Mapping[str, Combinable]:
+    def columns(self) -> dict[str, Combinable | Q]:
         return {
             "name": F("name"),
             "summary": F("purpose"),
@@ -139,13 +148,13 @@ class FiledRegister(Register):
     def filed_ends(self, period: Period) -> dict[int, FiledEnd]:
         # A granted request is stored as withdrawn, so only the audit trail tells the two apart.
         granted = self.model.history.filter(id=OuterRef("pk"), action__startswith="register_")
-        requests = self.model._default_manager.filter(Exists(granted), ends_on__isnull=False).order_by("pk")
+        requests = self.rows.filter(Exists(granted), ends_on__isnull=False).order_by("pk")
         rows = requests.values_list(self.identity, "pk", self._first_submission())
         return {entry: FiledEnd(pk, None, filed_on) for entry, pk, filed_on in rows}
 
     def compared_fields(self, *, is_correction: bool) -> dict[str, str]:
         names = [*self.editable, *(["valid_from", "valid_to"] if is_correction else [])]
-        return {name: str(self.model._meta.get_field(name).verbose_name) for name in names}
+        return {name: label_of(self.model, self.field(name)) for name in names}
 
     def url(self, version: Version, *, marks_change: bool) -> str:
         path = reverse(self.view_page, args=[version.entry])
@@ -160,7 +169,7 @@ class ActivityRegister(FiledRegister):
     parts_label = "収集に用いる帳票"
 
     def parts(self, keys: Collection[int]) -> Mapping[int, list[str]]:
-        lines = defaultdict(list)
+        lines: dict[int, list[str]] = defaultdict(list)
         for form in CollectingForm.objects.in_use().filter(version__in=keys):
             lines[form.version_id] += [form.line, *([form.notice_line] if any(form.notice) else [])]
         return lines
@@ -170,7 +179,7 @@ class FileRegister(FiledRegister):
     parts_label = "ファイルを利用する業務"
 
     def parts(self, keys: Collection[int]) -> Mapping[int, list[str]]:
-        lines = defaultdict(list)
+        lines: dict[int, list[str]] = defaultdict(list)
         links = FileActivity.objects.filter(version__in=keys, is_linked=True).select_related("activity")
         for link in links.order_by("activity"):
             lines[link.version_id].append(str(link.activity))
@@ -183,8 +192,9 @@ class RecordRegister(Register):
 
     kind: RecordKind
 
-    def columns(self) -> Mapping[str, Combinable]:
-        is_use, is_contract = self.kind is OUT_OF_PURPOSE, self.kind is OUTSOURCING
+    def columns(self) -> dict[str, Combinable | Q]:
+        is_use = self.kind is OUT_OF_PURPOSE
+        is_contract = self.kind is OUTSOURCING
         counterpart = F(_counterpart_field(self.kind))
         # A linkage has no mark of its own: it is renewed only with its contract.
         renewals = RenewalLine.objects.filter(choice=RenewalChoice.RENEW, proposal__isnull=False).values("proposal")

@@ -23,8 +23,10 @@ from registry.records.register_changes.descriptions import Descriptions, describ
 from registry.records.register_changes.events import MAIN_EVENTS, Change, Event, changes_for
 from registry.records.register_changes.periods import BY_DAYS, FIRST, LAST, YEAR, Period
 
-EVENT, EVERY_EVENT = "event", "all"
-_MAIN_LABEL, _EVERY_LABEL = "主な異動", "正誤・更新を含む"
+EVENT = "event"
+EVERY_EVENT = "all"
+_MAIN_LABEL = "主な異動"
+_EVERY_LABEL = "正誤・更新を含む"
 _YEARS_OFFERED = 10
 
 
@@ -138,11 +140,12 @@ class RegisterChangesView(ListView):
         }
 
     def _period_choice(self) -> dict[str, object]:
-        query, this_year = self.request.GET, fiscal_year.of(self.today)
-        year = query.get(YEAR) or (BY_DAYS if query.get(FIRST) or query.get(LAST) else "")
-        chosen = BY_DAYS if year == BY_DAYS else fiscal_year.of(self.period.first)
+        query = self.request.GET
+        this_year = fiscal_year.of(self.today)
+        asked = query.get(YEAR) or (BY_DAYS if query.get(FIRST) or query.get(LAST) else "")
+        chosen = BY_DAYS if asked == BY_DAYS else fiscal_year.of(self.period.first)
         years = {*range(this_year - _YEARS_OFFERED + 1, this_year + 2), fiscal_year.of(self.period.first)}
-        options = [*((one, fiscal_year.label(one)) for one in sorted(years, reverse=True)), (BY_DAYS, "日付を指定")]
+        options = [*((year, fiscal_year.label(year)) for year in sorted(years, reverse=True)), (BY_DAYS, "日付を指定")]
         typed = query if chosen == BY_DAYS else {}
         return {
             "options": [(value, label, value == chosen) for value, label in options],

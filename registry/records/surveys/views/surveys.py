@@ -127,7 +127,7 @@ class SurveyRowListView(OfSurveyView):
         Column("所管課", "sheet.department.full_name"),
         Column("区分", "kind_label", "nowrap"),
         Column("提供する業務・提供先", "counterpart"),
-        Column("根拠", "grounds", heading=_WIDE, kind=ColumnKind.CHOICE),
+        Column("根拠", "grounds", heading={"class": "w-sentence"}, kind=ColumnKind.CHOICE),
         Column("延べ人数", "persons", NUMBER),
         Column("回数", "times", NUMBER),
         Column("終了日", "ended_on", "num", export_label="終了した日"),

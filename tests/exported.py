@@ -1,8 +1,9 @@
 """Reads an exported file back."""
 
-import re
-from datetime import date
+from io import BytesIO
 from typing import NamedTuple
+
+from openpyxl import load_workbook
 
 from nerima_core.common.tables.reader import read_book
 from nerima_core.common.wareki import format_date
@@ -28,9 +29,15 @@ def read_table(name, content):
     return Table(header.cells, filled, book.encoding)
 
 
-def days_as_listed(cells):
-    """Return the cells with a workbook's dates, which are read as 2022-04-01, spelt as a list spells them: R4.4.1."""
-    days = [re.fullmatch(r"[0-9]{4}-[0-9]{2}-[0-9]{2}", cell) for cell in cells]
-    return [
-        format_date(date.fromisoformat(cell), "short") if day else cell for cell, day in zip(cells, days, strict=True)
-    ]
+def read_as_shown(name, content):
+    """Like `read_table`, but with a workbook's dates as Excel shows them (R4.4.1) and not as 2022-04-01."""
+    table = read_table(name, content)
+    if table.encoding == "xlsx":
+        sheet = load_workbook(BytesIO(content)).active
+        for row in table.rows:
+            for place, cell in enumerate(sheet[row.number]):
+                if cell.is_date and cell.value:
+                    day = format_date(cell.value.date(), "long" if "ggg" in cell.number_format else "short")
+                    time = f" {cell.value.hour}:{cell.value.minute:02}" if "h" in cell.number_format else ""
+                    row.cells[place] = day + time
+    return table

@@ -19,7 +19,7 @@ from nerima_privacy.bench.visitors import Visitor
 from registry.disposal.services.drawing_up import draw_up_disposal
 from registry.records.models import OutOfPurposeUseVersion
 from tests.audits.factories import found, planned, trained
-from tests.exported import days_as_listed, read_table
+from tests.exported import read_as_shown
 from tests.file_register.factories import change_of, counted, published, registered_file
 from tests.organization.factories import DepartmentFactory
 from tests.wards import copy_ward, standing
@@ -107,8 +107,8 @@ def exported(visitor, url, kind):
     joint = "&" if "?" in url else "?"
     answer = visitor.get(f"{url}{joint}export={kind}")
     assert answer.headers["Content-Disposition"].startswith("attachment; filename*=utf-8''")
-    table = read_table("a.xlsx" if kind == "xlsx" else "a.csv", answer.content)
-    return [table.columns, *[[" ".join(cell.split()) for cell in days_as_listed(row.cells)] for row in table.rows]]
+    table = read_as_shown("a.xlsx" if kind == "xlsx" else "a.csv", answer.content)
+    return [table.columns, *[[" ".join(cell.split()) for cell in row.cells] for row in table.rows]]
 
 
 def as_released(table):

@@ -15,7 +15,7 @@ from nerima_core.organization.models import Role
 from nerima_core.web.columns import Column
 from nerima_core.web.facets.queries import ListQuery
 from nerima_privacy.bench.pages import rows_a_page
-from tests.exported import days_as_listed, read_table
+from tests.exported import read_as_shown
 from tests.incidents.factories import IncidentKindFactory, reported
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory
@@ -133,9 +133,9 @@ def test_files_and_json_have_the_same_rows_and_state_their_conditions(office):
     assert conditions[2:] == [("条件", "所管課から報告"), ("条件", "部：区民部"), ("件数", 2)]
     assert [sheet.name for sheet in read_book("a.xlsx", content).sheets] == ["事故"]
     answer = get(office, f"{query}&format=json").json()
-    shown = read_table("a.xlsx", content)
+    shown = read_as_shown("a.xlsx", content)
     assert answer["columns"] == list(rows[0])
-    assert [list(row.values()) for row in answer["rows"]] == [days_as_listed(row.cells) for row in shown.rows]
+    assert [list(row.values()) for row in answer["rows"]] == [list(row.cells) for row in shown.rows]
     assert answer["columns"] == get(office, "format=json").json()["columns"]
     chosen = get(office, "columns=部&columns=要配慮個人情報&format=json").json()["rows"][0]
     assert chosen == {"件名": "丙", "要配慮個人情報": "未確認", "部": "教育部"}

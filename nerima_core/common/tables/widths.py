@@ -1,6 +1,5 @@
 """Measures how wide a table's columns must be for their texts."""
 
-import unicodedata
 from collections.abc import Sequence
 from math import ceil
 
@@ -31,4 +30,5 @@ def count_lines(text: str, width: int) -> int:
 
 
 def _measure_line(line: str) -> int:
-    return sum(2 if unicodedata.east_asian_width(character) in "FWA" else 1 for character in line)
+    # In CP932 a character has as many bytes as it is wide, which is far quicker to count than its Unicode width.
+    return len(line.encode("cp932", "replace"))

@@ -157,5 +157,5 @@ def test_the_day_of_the_list_is_the_day_of_the_rows(ward):
 
 def test_what_is_no_format_shows_the_list(ward):
     registered_activity(ward.department)
-    for wanted in ["", "pdf", "csv"]:
+    for wanted in ["", "docx", "csv"]:
         assert len(ward.client("担当").get(URL, {"export": wanted}).context["rows"]) == 1, wanted

@@ -26,7 +26,7 @@ from registry.records.sheets.kinds import OUTSOURCING
 from registry.records.sheets.regimes import is_under_act
 
 INSPECTION = "inspection"
-INSPECTED = {False: "未実施", True: "実施済"}
+INSPECTED = {False: "未実施", True: "実施済"}  # in the fiscal year of the day, as the safeguards board counts
 
 
 @dataclass(frozen=True)

@@ -16,7 +16,7 @@ from nerima_core.history.errors import DomainError
 from nerima_core.organization import rules
 from nerima_core.organization.lineage import Lineage
 from nerima_core.web.columns import DATE, NUMBER, Column, ColumnKind
-from nerima_core.web.linked_counts import SECTION, SHOWN, STATE_FILTER, STATE_LABELS, overdue_before
+from nerima_core.web.linked_counts import DONE, SECTION, SHOWN, STATE_FILTER, STATE_LABELS, overdue_before
 from nerima_core.web.lists import ListView
 from nerima_core.web.service_views import ServiceFormView
 from registry.records.contracts.contractor_checks import check_items, unmet_checks
@@ -197,7 +197,7 @@ class InspectionListView(ListView):
             Column("前回の実地検査", "last_on", DATE),
             Column("期限", "deadline", DATE),
             Column("状態", self._state, "nowrap"),
-            Column("実地検査", lambda one: INSPECTED[one.last_on is not None], "nowrap"),
+            Column("実地検査", lambda one: INSPECTED[state_in_year(one, self.day) == DONE], "nowrap"),
             Column(
                 "年度内の確認", lambda one: STATE_LABELS[state_in_year(one, self.day)], "nowrap", kind=ColumnKind.CHOICE
             ),

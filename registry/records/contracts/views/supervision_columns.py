@@ -5,8 +5,9 @@ from functools import cache, partial
 from typing import Any
 
 from django.db.models import Case, Exists, OuterRef, Q, When
-from django.db.models.lookups import IsNull
+from django.db.models.lookups import GreaterThanOrEqual
 
+from nerima_core.common import fiscal_year
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from nerima_core.web.columns import Column, ColumnKind, extra_column
@@ -34,14 +35,16 @@ def supervision_columns(user: User, day: date) -> list[Column]:
         return Case(When(Exists(seen), then=value))
 
     def is_inspected() -> Any:
-        return in_sight(Case(When(IsNull(days().last_on(), True), then=False), default=True))
+        year_begins = fiscal_year.first_day(fiscal_year.of(day))
+        return in_sight(Case(When(GreaterThanOrEqual(days().last_on(), year_begins), then=True), default=False))
 
     def due_on() -> Any:
         return in_sight(days().due_on())
 
     columns = [extra_column("再委託", _SUBCONTRACTED, choices={None: "記載なし"}, group="契約")]
     if rules.may(user, "supervision"):
-        columns.append(extra_column("実地検査", is_inspected, choices=INSPECTED, group="監督"))
+        label = "年度内の実地検査"
+        columns.append(extra_column("実地検査", is_inspected, choices=INSPECTED, expression_label=label, group="監督"))
         columns.append(
             extra_column("前回の実地検査", lambda: in_sight(days().last_on()), ColumnKind.DATE, group="監督")
         )

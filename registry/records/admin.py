@@ -11,6 +11,7 @@ from nerima_core.organization.admin_filters import SectionFilter
 from nerima_core.web.list_admin import ListAdmin
 from nerima_core.web.register_admin import RegisterAdminMixin
 from nerima_core.web.version_admin import RegisterVersionAdmin
+from registry.activities.custom_fields.lists import CustomFieldsAdmin
 from registry.records.admin_filters import filters_of
 from registry.records.contracts.views.partners import PartnerListView
 from registry.records.importing.registration import RECORD_RESOURCES
@@ -31,7 +32,7 @@ from registry.records.surveys.views.surveys import SurveyListView
 _BUSINESS = ("業務・所管課・責任者", ["activity", "activity_number", "department_name", "activity_name", "responsible"])
 
 
-class RecordAdmin(RegisterAdminMixin, RegisterVersionAdmin):
+class RecordAdmin(RegisterAdminMixin, CustomFieldsAdmin, RegisterVersionAdmin):
     """記録票: every version, so with its state and when it is in force."""
 
     list_display = ["status", "valid_from", "valid_to"]

@@ -13,7 +13,8 @@ from nerima_core.organization.names import named_by
 from nerima_core.search.documents import Document, DocumentKind, Line, register
 from nerima_core.search.places import Audience
 from nerima_core.search.versioned import Versioned
-from registry.activities.models import Activity, ActivityVersion
+from registry.activities.custom_fields import values as custom_values
+from registry.activities.models import Activity, ActivityVersion, CustomField
 from registry.records.models import (
     LinkageVersion,
     OutsourcingVersion,
@@ -73,6 +74,7 @@ def _versions_of(kind: RecordKind) -> Versioned:
         view=kind.view_page,
         fields=[("name", "業務の名称"), *_fields(kind), ("council", "諮問"), ("department", "所管課"), *_OTHER_NAMES],
         texts=partial(_texts, kind),
+        custom_texts=custom_values.search_texts,
         number=_number,
         title_of=title_of,
         department_of=lambda version: version.owner,
@@ -97,6 +99,7 @@ def _register_records(kind: RecordKind, place: int) -> None:
                 kind.model: versions.of_versions,
                 Activity: lambda rows: _of_activities(kind, {row.pk for row in rows}),
                 ActivityVersion: lambda rows: _of_activities(kind, {row.activity_id for row in rows}),
+                CustomField: lambda rows: custom_values.entries_using(kind.model, rows),
                 Partner: lambda rows: _of_partners(kind, rows),
                 Department: lambda rows: versions.of_departments([row.pk for row in rows]),
                 Succession: lambda rows: versions.of_departments([row.before_id for row in rows]),

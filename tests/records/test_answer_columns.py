@@ -72,7 +72,11 @@ def test_every_answer_of_every_kind_filters():
 @pytest.mark.usefixtures("module_layouts")
 @pytest.mark.parametrize("kind", [LINKAGE, OUTSOURCING], ids=lambda kind: kind.code)
 def test_the_register_is_narrowed_and_counted_by_its_answers(client, kind):
-    answers = {"甲": {"cloud": ["yes"], "erasure": ["contract_end"]}, "乙": {"cloud": ["no"]}, "丙": {}}
+    answers = {
+        "甲": {"cloud": ["yes"], "erasure": ["contract_end"], "terms": ["oath", "clauses"]},
+        "乙": {"cloud": ["no"]},
+        "丙": {},
+    }
     for name, given in answers.items():
         record = the_record(decided(kind, partner_name=f"見本{name}社"))
         record.store_as(SYSTEM, action="load_demo", answers=given, system_name=f"見本{name}システム")
@@ -81,5 +85,7 @@ def test_the_register_is_narrowed_and_counted_by_its_answers(client, kind):
     text = client.get(reverse(kind.list_page), query).text
     assert "契約の終了時（バックアップも）" in text
     del query["tally"]
+    (row,) = client.get(reverse(kind.list_page), query | {"format": "json", "columns": "契約の条件"}).json()["rows"]
+    assert row["契約の条件"] == "従事者の誓約書、特記事項"
     text = client.get(reverse(kind.list_page), query).text
     assert ["見本甲社" in text, "見本乙社" in text, "見本丙社" in text] == [True, False, False]

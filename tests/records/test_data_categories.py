@@ -6,16 +6,18 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
+from nerima_core.common import fiscal_year
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from oversight.audits.trail import indexing, searching
+from registry.records.contracts.inspection_status import inspection_status
 from registry.records.importing.activity_lookup import ActivityReference
 from registry.records.importing.record_tables import LinkageResource
 from registry.records.models import LinkageVersion
+from registry.records.register.services.late_answers import confirm_data_categories
 from registry.records.sheets.data_categories import suggestions
 from registry.records.sheets.forms.by_kind import FORMS
 from registry.records.sheets.kinds import KINDS, OUTSOURCING, PROVISION
-from registry.records.sheets.services.data_categories import confirm_data_categories
 from tests.ending import end_transaction
 from tests.incidents.factories import reported
 from tests.incidents.pages import signed_in
@@ -87,14 +89,24 @@ def test_a_table_says_it_in_its_own_words():
 @pytest.mark.both_engines
 def test_inspections_are_columns_for_those_who_may_see_them(ward):
     *_, clerk, office = ward
-    inspected = ("甲", "記載なし", "実施済", "R6.2.29", "R7.2.28")
+    inspected = ("甲", "記載なし", "未実施", "R6.2.29", "R7.2.28")  # that visit was in an earlier fiscal year
     columns = ("再委託", "実地検査", "前回の実地検査", "実地検査の期限")
     never, done = listed(office, *columns)
     assert (never[:4], bool(never[4]), done) == (("乙", "あり", "未実施", ""), True, inspected)
     assert listed(clerk, *columns) == [("乙", "あり", "", "", ""), inspected]
-    asked = {"sort": "実地検査の期限", "f.実地検査の期限.from": "R7.1.1", "f.実地検査": "1", "pick": "1", "q": "甲"}
+    asked = {"sort": "実地検査の期限", "f.実地検査の期限.from": "R7.1.1", "f.実地検査": "0", "pick": "1", "q": "甲"}
     assert [len(one.get(reverse("outsourcing_list"), asked).context["rows"]) for one in (office, clerk)] == [1, 1]
-    assert [len(listed(one, **{"f.実地検査": "0"})) for one in (office, clerk)] == [1, 0]
+    assert [len(listed(one, **{"f.実地検査": "0"})) for one in (office, clerk)] == [2, 1]
+
+
+@pytest.mark.parametrize(("day", "state"), [(date(2024, 3, 31), "実施済"), (date(2024, 4, 1), "未実施")])
+def test_the_register_and_the_board_count_the_same_inspections_as_done(ward, day, state):
+    *_, office = ward
+    in_register = listed(office, "実地検査", as_of=day, **{"f.実地検査": "1"})
+    assert len(in_register) == inspection_status(fiscal_year.of(day), day)[None].done.count == (state == "実施済")
+    rows = listed(office, "実地検査", "年度内の確認", page="inspection_list", as_of=day)
+    (row,) = [row for row in rows if row[0] == "甲"]
+    assert (row[1], row[2] == "実施済") == (state, state == "実施済")
 
 
 def test_a_departments_menu_begins_with_its_own_rows(ward):

@@ -35,10 +35,10 @@ from registry.records.proposals.services import (
     undoing,
 )
 from registry.records.proposals.services.errors import NotInForce
-from registry.records.register.services import amending, endings, record_ends, reversals
+from registry.records.register.services import amending, endings, late_answers, record_ends, reversals
 from registry.records.review.services import checks, comments
 from registry.records.sheets.kinds import KINDS, OUT_OF_PURPOSE, OUTSOURCING, RecordKind
-from registry.records.sheets.services import data_categories, templates
+from registry.records.sheets.services import templates
 from registry.records.states import Route, Status
 from tests.organization.factories import person
 from tests.records.cast import REASON, everybody
@@ -416,7 +416,7 @@ def attempts_beside(proposal):
         partial(conditions.fulfil_conditions, proposal, met_on=COUNCIL_DATE, report=""),
         partial(conditions.undo_fulfilment, proposal, reason=REASON),
         partial(contracts.record_contract, record, values={}, **stale),
-        partial(data_categories.confirm_data_categories, record, sensitive_data="", number_data="", **stale),
+        partial(late_answers.confirm_data_categories, record, sensitive_data="", number_data="", **stale),
         partial(supervision.add_supervision, record, values={"on": date.max}),
         partial(endings.answer_ending, record, note="", day=COUNCIL_DATE),
         partial(reversals.undo_contract, record, names=[], reason=REASON),

@@ -26,7 +26,7 @@ from registry.records.proposals.late_filings import late_filing
 from registry.records.proposals.services import undoing
 from registry.records.register.services import amending, record_ends
 from registry.records.register.services.endings import answer_of
-from registry.records.sheets.services.data_categories import confirm_data_categories
+from registry.records.register.services.late_answers import confirm_data_categories
 from tests.home.dashboards import groups
 from tests.organization.factories import person
 from tests.organization.one_officer import assert_approved_on_paper, choose_one_officer

@@ -24,8 +24,8 @@ from registry.file_register.services.steps import register_personal_file, revise
 from registry.filing.procedure import transitions
 from registry.filing.procedure.corrections import correct_day, undo_registration
 from registry.records.proposals.services import steps
+from registry.records.register.services.late_answers import confirm_data_categories
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION
-from registry.records.sheets.services.data_categories import confirm_data_categories
 from tests.ending import end_transaction
 from tests.file_register import factories as files
 from tests.organization.factories import person

@@ -361,9 +361,7 @@ RECORDS["refresh_record"] = Rule(
     },
     only=EDITS,
 )
-RECORDS["confirm_data_categories"] = Rule(
-    "要配慮個人情報・特定個人情報の確認", RECORDS["record_contract"].grants, only=EDITS
-)
+RECORDS["confirm_data_categories"] = Rule("取扱いの確認", RECORDS["record_contract"].grants, only=EDITS)
 
 # Later changes to a single record or partner, and the actions that undo them.
 _MAINTAIN_PARTNERS = {Role.OFFICE: ward()}

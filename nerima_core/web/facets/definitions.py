@@ -85,6 +85,8 @@ class Facet:
 
     def shown(self, value: Any) -> Any:
         """Return what a cell shows for a database value: its choice or fiscal-year label, or else the value itself."""
+        if self.column.is_multiple and value:
+            return "、".join(map(self.label, self.tokens(value)))
         token = self.token(value)
         return self.label(token) if token in self.labels or (token and self.kind is ColumnKind.YEAR) else value
 

@@ -34,7 +34,8 @@ def contract_values(place: int, theme: str, pattern: Pattern, activity: Activity
     if answers["cloud"] == ["yes"] and place % 7:
         answers["storage"] = ["abroad" if place % 3 == 2 and "number_data" not in values and place % 2 else "domestic"]
     if place % 4 == 3 and (subcontract := _SUBCONTRACTED.get(str(pattern["trade"]))):
-        name, work = f"{MARK}{subcontract[0]}{placeholder_letter(place % 3)}", f"{MARK}{subcontract[1]}"
+        name = f"{MARK}{subcontract[0]}{placeholder_letter(place % 3)}"
+        work = f"{MARK}{subcontract[1]}"
         values["subcontracts"] = [{"name": name, "work": work, "permitted_on": start.strftime("%Y年%m月%d日")}]
         answers["subcontracting"] = ["with_consent"]
     return values | {"answers": answers, "system_name": _system_name(pattern, theme, place)}

@@ -32,7 +32,7 @@ class CustomFieldForm(forms.ModelForm):
             "label": "入力欄、様式および出力する表の見出しになります。例：保存期間",
             "hint": "入力欄の下に表示します。",
             "is_required": "登録済みのものの変更と、取込みでは、空欄のままにできます。",
-            "is_public": "公表ページ、オープンデータおよび公表用のPDFに、項目名と値を掲載します。",
+            "is_public": "公表ページ、オープンデータおよび公表用のPDFに、項目名と値を掲載します（記録票を除く）。",
             "is_retired": "新たな入力を求めなくなります。入力済みの値と、その公表は続きます。",
         }
 
@@ -54,7 +54,9 @@ class CustomFieldForm(forms.ModelForm):
             self.fields["kind"].help_text = "値が入力されたため、変更できません。"
             if not field.options:
                 del self.fields["new_options"]
-        if not field.is_public:
+        if field.register not in services.PUBLISHED_VERSIONS:
+            del self.fields["is_public"]
+        elif not field.is_public:
             self.count_to_publish = services.count_publishable(field)
             self.fields["is_public"].help_text += f"選択すると、入力済みの値{self.count_to_publish:,}件が公表されます。"
         for number, option in enumerate(field.options, 1):
@@ -94,7 +96,11 @@ class CustomFieldForm(forms.ModelForm):
             services.check_options(self.instance.options, self.cleaned_data["kind"])
         except ValidationError as error:
             self.add_error("new_options", error)
-        if self.cleaned_data["is_public"] and self.count_to_publish:
+        if not self.cleaned_data.get("is_public"):
+            return
+        if self.cleaned_data["register"] not in services.PUBLISHED_VERSIONS:
+            self.add_error("is_public", "記録票の独自項目は、公表できません。「公表する」の選択を外してください。")
+        elif self.count_to_publish:
             self._require_confirmation()
 
     def _edited_options(self) -> list[Option]:

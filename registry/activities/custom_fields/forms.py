@@ -1,4 +1,4 @@
-"""Adds the custom fields to the form of an activity or a file."""
+"""Adds the custom fields to the form of an activity, a file or a record."""
 
 from copy import copy
 
@@ -25,7 +25,7 @@ def add_custom_fields(form: ProjectModelForm) -> None:
     form.needed |= {field.name for field in values.required_fields(version)}
 
 
-def _form_field(field: CustomField, version: FiledVersion) -> forms.Field:
+def _form_field(field: CustomField, version: values.Version) -> forms.Field:
     chosen = field.codes_in(version.custom_values)
     offered = [option for option in field.options if not option["is_retired"] or option["code"] in chosen]
     choices = [(option["code"], option["label"]) for option in offered]

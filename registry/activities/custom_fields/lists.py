@@ -4,6 +4,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import cache, partial
 from operator import attrgetter
+from typing import cast
 
 from django.db.models import Model, Q, QuerySet, TextField
 from django.db.models.fields.json import KT
@@ -16,8 +17,8 @@ from nerima_core.common.word_search import contains_words, has_words
 from nerima_core.organization.admin_base import MOST_WORDS, joined_phrase, text_cell
 from nerima_core.web.columns import Column, ColumnKind
 from nerima_core.web.list_admin import ListAdmin
-from registry.activities.custom_fields.values import fields_of
-from registry.activities.models import CustomField, FiledVersion
+from registry.activities.custom_fields.values import Version, fields_of
+from registry.activities.models import CustomField
 from registry.activities.models.custom_fields import defined_fields
 
 GROUP = "独自項目"
@@ -29,8 +30,8 @@ def with_custom_columns(columns: Sequence[Column], register: str, path: str = "c
     `path` is the attribute path from a row to its custom values, so that the cells need no query.
     """
     taken = {column.name for column in columns}
-    # Count the choices in the query that `has_sensitive`, a column of both registers, needs anyway.
-    found = [replace(column, is_counted_together=column.expression == "has_sensitive") for column in columns]
+    # Count the choices in the query that `has_sensitive`, a column of activities and files, needs anyway.
+    found = [replace(own, is_counted_together=True) if own.expression == "has_sensitive" else own for own in columns]
     past_labels = cache(lambda: list(CustomField.history.values_list("id", "label")))
     for field in defined_fields(register):
         label = field.label
@@ -75,7 +76,7 @@ class CustomFieldsAdmin(ListAdmin):
 
     def get_fieldsets(self, request: HttpRequest, obj: Model | None = None) -> list:
         fieldsets = super().get_fieldsets(request, obj)
-        if isinstance(obj, FiledVersion) and (fields := fields_of(obj)):
+        if obj is not None and (fields := fields_of(cast(Version, obj))):
             cells = [text_cell(field.label, partial(_text, field, "custom_values"), None) for field in fields]
             fieldsets.insert(-1, (GROUP, {"fields": cells}))
         return fieldsets

@@ -1,6 +1,7 @@
 """The custom fields as columns of a register's export and import."""
 
 from collections.abc import Iterable, Mapping, Sequence
+from typing import Any, ClassVar
 
 from django.utils import timezone
 
@@ -11,6 +12,7 @@ from nerima_core.exchange.columns import Column
 from nerima_core.exchange.drafts import Draft
 from nerima_core.exchange.importing.cell_cleanup import distinct_choices
 from nerima_core.exchange.lives import Entry, Life
+from nerima_core.exchange.resources import RegisterResource
 from nerima_core.exchange.versioned import VersionedResource
 from nerima_core.history.write_context import Actor
 from registry.activities.custom_fields import services, values
@@ -48,7 +50,7 @@ class CustomColumn(Column):
         An entry may keep a retired choice that it has today, or in a future version.
         """
         added = set(self._field.codes_in(draft.values)) - set(self._field.codes_in(draft.state))
-        versions = draft.standing.versions if draft.standing else []
+        versions = getattr(draft.standing, "versions", [])  # a record's row is matched to one version
         for version in versions:
             if version.valid_to and version.valid_to > timezone.localdate():
                 added -= set(self._field.codes_in(version.custom_values))
@@ -90,9 +92,10 @@ def _widget(field: CustomField, former_states: Sequence[CustomField]) -> Text:
     return widget
 
 
-class CustomFieldsResource(VersionedResource):
+class CustomColumnsResource(RegisterResource):
     """An import and export resource that adds a column for each custom field after the register's own columns."""
 
+    model: ClassVar[Any]
     custom_kinds = dict(CustomField.Kind.choices)
 
     def __init__(self, **kwargs: object) -> None:
@@ -102,6 +105,20 @@ class CustomFieldsResource(VersionedResource):
             states = [entry.instance for entry in CustomField.history.order_by("history_id")]
             for field in self.custom_fields:
                 self.fields[field.name] = CustomColumn(field, [state for state in states if state.pk == field.pk])
+
+    def add_custom_column(self, heading: str, kind: str, cells: Iterable[str], *, actor: Actor, reason: str) -> str:
+        choices = []
+        if kind != CustomField.Kind.TEXT:
+            choices = distinct_choices(cells, is_multiple=kind == CustomField.Kind.MULTIPLE)
+        label = " ".join(heading.replace("\n", "").split())
+        services.create_custom_field(
+            register=self.model.REGISTER, label=label, kind=kind, choices=choices, actor=actor, reason=reason
+        )
+        return label
+
+
+class CustomFieldsResource(CustomColumnsResource, VersionedResource):
+    """The resource of a register of filed versions with custom fields."""
 
     def state_of(self, entry: Entry, version: FiledVersion) -> dict[str, object]:
         custom = {field.name: field.value_in(version.custom_values) for field in self.custom_fields}
@@ -117,13 +134,3 @@ class CustomFieldsResource(VersionedResource):
             if not any(field.is_public for field in changed):
                 life.internal = {"custom_values"}
         return life
-
-    def add_custom_column(self, heading: str, kind: str, cells: Iterable[str], *, actor: Actor, reason: str) -> str:
-        choices = []
-        if kind != CustomField.Kind.TEXT:
-            choices = distinct_choices(cells, is_multiple=kind == CustomField.Kind.MULTIPLE)
-        label = " ".join(heading.replace("\n", "").split())
-        services.create_custom_field(
-            register=self.model.REGISTER, label=label, kind=kind, choices=choices, actor=actor, reason=reason
-        )
-        return label

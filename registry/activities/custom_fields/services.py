@@ -8,6 +8,7 @@ from django.db.models import Max, QuerySet
 from nerima_core.common.text import name_key
 from nerima_core.exchange import registers
 from nerima_core.exchange.importing.column_mapping import heading_key
+from nerima_core.history.versions import VersionModel
 from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from registry.activities.custom_fields.values import is_custom
@@ -21,7 +22,15 @@ MOST_OPTIONS = 100
 # By register, a function that returns the versions published to residents today. The app `public` fills it in.
 PUBLISHED_VERSIONS: dict[str, Callable[[], QuerySet]] = {}
 
-_TABLES = {"activity": "registry", "file": "files"}
+# By register, the code of its table for import and export.
+_TABLES = {
+    "activity": "registry",
+    "file": "files",
+    "outsourcing": "outsourcings",
+    "out-of-purpose": "out_of_purpose_uses",
+    "provision": "provisions",
+    "linkage": "linkages",
+}
 _OPEN_DATA_HEADINGS = ["識別子", "アドレス", "公表日", "修正日"]
 
 
@@ -77,7 +86,7 @@ def check_label(label: str, register: str, own_key: int | None = None) -> None:
         raise ValidationError(f"項目名は、記号以外の文字を含む{LONGEST_LABEL}文字以内の名称にしてください。")
     columns = registers.get(_TABLES[register]).resource().columns
     taken = [column.label for column in columns if not is_custom(column.attribute)]
-    taken += [str(column.verbose_name) for column in TIMELINES[register].model._meta.fields]
+    taken += [str(column.verbose_name) for column in _model_of(register)._meta.fields]
     taken += CustomField.objects.filter(register=register).exclude(pk=own_key or 0).values_list("label", flat=True)
     for other in [*taken, *_OPEN_DATA_HEADINGS]:
         if heading_key(other) == heading_key(label):
@@ -104,12 +113,16 @@ def check_options(options: Sequence[Option], kind: str) -> None:
         seen.add(name_key(option["label"]))
 
 
+def _model_of(register: str) -> type[VersionModel]:
+    return next(timeline.model for timeline in TIMELINES.values() if register == timeline.model.REGISTER)
+
+
 def was_used(field: CustomField) -> bool:
     """Return whether any version has ever had a value for the custom field.
 
     The history counts too, because a value that remains only there must stay readable.
     """
-    return bool(TIMELINES[field.register].model.history.filter(custom_values__has_key=field.name).exists())
+    return bool(_model_of(field.register).history.filter(custom_values__has_key=field.name).exists())
 
 
 def count_publishable(field: CustomField) -> int:

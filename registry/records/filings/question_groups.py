@@ -6,8 +6,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
+from registry.activities.custom_fields.values import fields_of
+from registry.records.interview import question_definitions
 from registry.records.interview.cells import all_questions, cell_of, question_of, questions_in
-from registry.records.interview.question_definitions import Question
+from registry.records.interview.question_definitions import CUSTOM, Question
 from registry.records.interview.steps import applies
 from registry.records.models import RecordVersion
 from registry.records.sheets.kinds import LINKAGE, kind_of
@@ -65,6 +67,8 @@ def find_topic(record: RecordVersion, records: Sequence[RecordVersion], query: M
     The query has `question`, `cell`, `day` (a change's effective date), or `field` with an optional `check`, the code
     of an automatic check whose unanswered questions are preferred. `records` are all records of the proposal.
     """
+    if query.get("question") == CUSTOM and not record.is_end and fields_of(record):
+        return choice_topic(record, [question_definitions.questions()[CUSTOM]])
     for question in all_questions(record):
         if question.choices and question.key == query.get("question"):
             return choice_topic(record, [question])

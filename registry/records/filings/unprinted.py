@@ -5,11 +5,12 @@ from datetime import date
 from typing import cast
 
 from nerima_core.common.wareki import format_date
+from registry.activities.custom_fields.values import fields_of
 from registry.filing.sheets.lines import SheetLine
 from registry.records.filings.links import question_url
 from registry.records.filings.question_groups import CHANGE_DAY, CHOICE_PREFIX, day_field
 from registry.records.interview.cells import all_questions, cell_of, printing_cells, question_of
-from registry.records.interview.question_definitions import Question
+from registry.records.interview.question_definitions import CUSTOM, Question
 from registry.records.interview.steps import applies, shares_answer
 from registry.records.models import RecordVersion
 from registry.records.review.comparing import text_of
@@ -39,6 +40,7 @@ def unprinted_lines(
     lines = [
         *_unprinted_field_lines(record, records, printed, earlier),
         *_unprinted_choice_lines(record, records, printed, earlier),
+        *_custom_lines(record, earlier),
     ]
     # Only a linkage has a cell for the day of a change. The other sheets begin their period on that day.
     if record.is_change and record.valid_from is None and "changed_on" not in printed:
@@ -71,7 +73,9 @@ def _unprinted_choice_lines(
     record: RecordVersion, records: Sequence[RecordVersion], printed: Collection[str], earlier: Earlier
 ) -> Iterator[SheetLine]:
     for question in all_questions(record):
-        if not question.choices or not applies(question, record, records) or question.cell in printed:
+        if not question.choices or not applies(question, record, records):
+            continue
+        if question.cell in printed and question.key not in record.printed_answers:
             continue
         sharing = _sheets_sharing_answer(record, records, question)
         if any(_prints_sentence(other, question) for other in sharing):
@@ -84,6 +88,15 @@ def _unprinted_choice_lines(
             line.note = "この回答から作成した文は、書き換えられています。回答が記録票の記載と合うか確認してください。"
         former = [(label, question.words(version)) for label, version in earlier if not question.per_filing]
         line.earlier = [(label, words) for label, words in former if words and words != line.text]
+        yield line
+
+
+def _custom_lines(record: RecordVersion, earlier: Earlier) -> Iterator[SheetLine]:
+    for field in fields_of(record):
+        text = field.text_in(record.custom_values)
+        line = SheetLine(field.name, field.label, text, url=question_url(record, question=CUSTOM))
+        former = [(label, field.text_in(version.custom_values)) for label, version in earlier]
+        line.earlier = [(label, words) for label, words in former if words != text]
         yield line
 
 

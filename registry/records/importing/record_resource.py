@@ -6,6 +6,7 @@ from copy import copy
 from itertools import batched
 from typing import Any, ClassVar
 
+from django.core.exceptions import ValidationError
 from django.db.models import Exists, OuterRef, QuerySet
 from tablib import Dataset
 
@@ -16,9 +17,10 @@ from nerima_core.exchange.cells import plain
 from nerima_core.exchange.drafts import Draft, Fault, Remark
 from nerima_core.exchange.lives import Faults
 from nerima_core.exchange.questions import Question
-from nerima_core.exchange.resources import OWN_NUMBERS, RegisterResource, Step, no_step
+from nerima_core.exchange.resources import OWN_NUMBERS, Step, no_step
 from nerima_core.exchange.versioned import ID, id_text, is_number
-from nerima_core.history.write_context import Actor
+from nerima_core.history.write_context import Actor, WriteContext
+from registry.activities.custom_fields.resources import CustomColumnsResource
 from registry.records.importing.activity_lookup import ActivityLookup
 from registry.records.importing.cells import (
     ActivityNameCell,
@@ -29,6 +31,7 @@ from registry.records.importing.cells import (
 )
 from registry.records.importing.record_keys import RecordIndex, content_fields, content_keys, party_keys, printed_period
 from registry.records.importing.services import completion, legacy_import
+from registry.records.interview import late_answers
 from registry.records.models import OutsourcingVersion, RecordVersion
 from registry.records.partners.locks import lock_partner_names
 from registry.records.partners.names import (
@@ -39,6 +42,7 @@ from registry.records.partners.names import (
     partner_key,
 )
 from registry.records.partners.replacements import is_known_name, shared_values
+from registry.records.register.services.late_answers import save_answers
 from registry.records.sheets.kinds import RecordKind
 from registry.records.sheets.kinds.base import is_empty
 from registry.records.states import Status
@@ -83,7 +87,7 @@ def _reassigns_contract_facts(stored: RecordVersion, corrected: OutsourcingVersi
     return bool(has_facts) and not is_known_name(stored, corrected.partner_name)
 
 
-class RecordResource(RegisterResource):
+class RecordResource(CustomColumnsResource):
     """Base import and export resource for the records of `kind`. A subclass declares the columns."""
 
     kind: ClassVar[RecordKind]
@@ -108,6 +112,8 @@ class RecordResource(RegisterResource):
             "department": departments[record.proposal.department_id],
             "providing_department": departments.get(getattr(record, "providing_department_id", None)),
         }
+        state |= late_answers.built_in_answers(record)
+        state |= {field.name: field.value_in(record.custom_values) for field in self.custom_fields}
         return {name: state[name] if name in state else getattr(record, name) for name in self.fields}
 
     def _identity_of(self, record: Any) -> int:
@@ -269,7 +275,8 @@ class RecordResource(RegisterResource):
         self._resolve_activities(draft)
         record, changed = draft.standing, self._changed(draft)
         if not self._may_change(record):
-            kept, why = changed, f"{_BY_PROCEDURE}登録されている内容のままにします。"
+            kept = [name for name in changed if not (self._is_answer(name) and is_empty(draft.state[name]))]
+            why = f"{_BY_PROCEDURE}登録されている内容のままにします。"
         else:
             kept = [name for name in changed if record.pk in self.edited and not is_empty(draft.state[name])]
             why = f"画面で追加入力・訂正された記録票のため、反映しません。改めるときは{ID}を記入してください。"
@@ -279,6 +286,17 @@ class RecordResource(RegisterResource):
 
     def _may_change(self, record: Any) -> bool:
         return bool(record.is_migrated and record.pk not in self.followed and record.consent_ends_on is None)
+
+    def _is_answer(self, name: str) -> bool:
+        """Return whether the column holds an unprinted answer, which an import may set on any record."""
+        return late_answers.has_no_field(name) or name in late_answers.field_names(self.kind)
+
+    def _changed_answers(self, draft: Draft) -> late_answers.Answers:
+        """Return the answers that the row gives anew. For a migrated record, `assign` sets those that are fields."""
+        if draft.is_new:
+            return {name: value for name, value in draft.values.items() if value and late_answers.has_no_field(name)}
+        is_answer = late_answers.has_no_field if self._may_change(draft.standing) else self._is_answer
+        return {name: draft.values[name] for name in self._changed(draft) if is_answer(name)}
 
     def _changed(self, draft: Draft) -> list[str]:
         labels = {change.column for change in self.changes_of(draft)}
@@ -318,6 +336,7 @@ class RecordResource(RegisterResource):
         Its token is derived from the row's values, so the row is still recognized after the record has been corrected.
         """
         values = {name: value for name, value in draft.values.items() if name not in {"id", *_NUMBERS.values()}}
+        values = {name: value for name, value in values.items() if not late_answers.has_no_field(name)}
         record = legacy_import.build(self.kind, values, token=_TOKENS, today=self.today)
         said = [self.kind.code, *party_keys(record, self.partners), record.proposal.department_id]
         said += [printed_period(record)[0].start, *content_keys(record).items()]
@@ -339,11 +358,14 @@ class RecordResource(RegisterResource):
         if not draft.is_new:
             if faults := self._forbidden_change_errors(draft):
                 return faults
+            if not self._may_change(draft.standing):
+                draft.life = copy(draft.standing)
+                return self._set_answers(draft)
             corrected = self._corrected(draft)
             if faults := self._check_company_change(draft, corrected):
                 return faults
             draft.life = corrected
-        faults = legacy_import.validation_errors(draft.life, self.today)
+        faults = self._set_answers(draft) | legacy_import.validation_errors(draft.life, self.today)
         if not faults:
             draft.remarks += self._remarks(draft)
         found: Faults = {}
@@ -351,17 +373,33 @@ class RecordResource(RegisterResource):
             found.setdefault(name if name in self.fields else "", []).extend(messages)
         return found
 
+    def _set_answers(self, draft: Draft) -> Faults:
+        """Set the row's changed answers on its record, and return the errors by field."""
+        record = draft.life
+        answers = self._changed_answers(draft)
+        # The row's own text may already say the same in a sentence.
+        current = late_answers.built_in_answers(record) if answers else {}
+        try:
+            late_answers.set_answers(
+                record, {name: answer for name, answer in answers.items() if answer != current.get(name)}
+            )
+            record.clean_fields(exclude={field.name for field in record._meta.fields} - answers.keys())
+        except ValidationError as error:
+            return error.message_dict
+        return {}
+
     def _corrected(self, draft: Draft) -> Any:
         record = copy(draft.standing)
         record.proposal = copy(record.proposal)
-        legacy_import.assign(record, {name: draft.values[name] for name in self._changed(draft)})
+        fields = [name for name in self._changed(draft) if not late_answers.has_no_field(name)]
+        legacy_import.assign(record, {name: draft.values[name] for name in fields})
         return record
 
     def _forbidden_change_errors(self, draft: Draft) -> Faults:
         record = draft.standing
         if draft.values.get("id") and not self.corrects and self._means_another(draft):
             return {"id": [ANOTHER_ENTRY.format(name=record.proposal.title)]}
-        if not self._may_change(record):
+        if not self._may_change(record) and not all(map(self._is_answer, self._changed(draft))):
             return {
                 "": [f"{_BY_PROCEDURE}表からは変更できません。記録票の画面で、変更の案件または正誤によってください。"]
             }
@@ -464,7 +502,7 @@ class RecordResource(RegisterResource):
         For a new record, it lists the fields left to complete.
         """
         if not draft.is_new:
-            return "訂正"
+            return "訂正" if self._may_change(draft.standing) else "取扱いの確認"
         missing = "、".join(self._label(name) for name in completion.missing_fields(draft.life))
         return f"新規（移行）。未記入の項目：{missing}" if missing else "新規（移行）"
 
@@ -472,7 +510,13 @@ class RecordResource(RegisterResource):
         """Save the imported records in batches, with their history rows and search index entries."""
         done = 0
         for batch in batched(drafts, _BATCH):
-            records = [draft.life for draft in batch]
+            filed = [draft for draft in batch if not (draft.is_new or self._may_change(draft.standing))]
+            records = [draft.life for draft in batch if draft.is_new or self._may_change(draft.standing)]
             legacy_import.save_records(records, self.partners, actor=actor, action=IMPORT, reason=reason)
+            for draft in filed:
+                # Read it again, because an earlier row may have passed its answers on to this version.
+                record = self.kind.model.objects.get(pk=draft.standing.pk)
+                record.lock += 1
+                save_answers(record, self._changed_answers(draft), WriteContext(actor, IMPORT, reason))
             done += len(batch)
             step(done, len(drafts))

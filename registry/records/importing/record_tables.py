@@ -13,6 +13,7 @@ from nerima_core.exchange.departments import HEADINGS
 from nerima_core.exchange.versioned import ID
 from registry.activities.kinds import ItemKind
 from registry.records.importing import cells
+from registry.records.importing.answer_cells import answer_columns_of
 from registry.records.importing.record_resource import RecordResource
 from registry.records.models import UseForm
 from registry.records.models.grounds import NumberData, SensitiveData
@@ -186,11 +187,18 @@ def _resource(name: str, kind: RecordKind, *columns: Column) -> type[RecordResou
 
     The kinds share most columns but not their order, which class inheritance could not express.
     """
-    members = {"kind": kind, "__module__": __name__, **{column.attribute: column for column in columns}}
+    members = {
+        "kind": kind,
+        "model": kind.model,
+        "__module__": __name__,
+        **{column.attribute: column for column in columns},
+    }
     # Released columns keep their positions, so a field that is declared later comes last.
+    answers = {column.attribute: column for column in answer_columns_of(kind)}
     for declared in kind.fields:
-        if declared.column == "" and declared.name not in members:
+        if declared.column == "" and declared.name not in members | answers:
             members[declared.name] = field_column(kind.model, declared.name)
+    members |= answers
     return type(RecordResource)(name, (RecordResource,), members)  # type: ignore[no-any-return,misc]
 
 

@@ -12,7 +12,7 @@ from operator import or_
 from django.db.models import Case, Expression, F, Q, TextField, Value, When
 from django.db.models.fields.json import KT
 from django.db.models.functions import Cast, Coalesce, Concat, NullIf, Replace, Substr
-from django.db.models.lookups import Contains, Exact, IsNull
+from django.db.models.lookups import Contains, Exact, In, IsNull
 
 from nerima_core.common.municipality import localize
 from nerima_core.web.columns import Column, ColumnKind, extra_column
@@ -24,7 +24,8 @@ from registry.records.sheets.data_categories import UNCONFIRMED
 from registry.records.sheets.kinds import PROVISION, RecordKind
 
 UNKNOWN = stored_answers.UNCONFIRMED
-NOT_ASKED, NOT_ASKED_LABEL = "not_asked", "対象外"
+NOT_ASKED = "not_asked"
+NOT_ASKED_LABEL = "対象外"
 SYSTEM_NAME = "system_name"
 FIELDS = {"sensitive_data": "要配慮個人情報", "number_data": "特定個人情報", SYSTEM_NAME: "システムの名称"}
 _CATEGORY_ABSENT = {"sensitive_data": SensitiveData.NO, "number_data": NumberData.NONE}
@@ -38,7 +39,10 @@ def lasting_questions(kind: RecordKind) -> list[Question]:
 
 def keys_of(kind: RecordKind) -> list[str]:
     """Return the keys of everything that a kind of record is asked: its fields first, then its questions."""
-    return [*(name for name in FIELDS if name in kind.editable), *(one.key for one in lasting_questions(kind))]
+    return [
+        *(name for name in FIELDS if name in kind.editable),
+        *(question.key for question in lasting_questions(kind)),
+    ]
 
 
 def columns(kind: RecordKind) -> list[Column]:
@@ -101,14 +105,14 @@ def volume(kind: RecordKind) -> Expression:
     if "volume" in kind.editable:
         return Cast("volume", _TEXT)
     question = questions()["persons"]
-    chosen = [When(_is_stored(question, code), then=_text(one.label)) for code, one in question.choices.items()]
+    chosen = [When(_is_stored(question, code), then=_text(choice.label)) for code, choice in question.choices.items()]
     own_words = Substr(Cast(KT("answers__persons__0"), _TEXT), len(stored_answers.OTHER_TEXT_PREFIX) + 1)
     return Case(*chosen, When(_is_other(question), then=own_words), default=_text(""), output_field=_TEXT)
 
 
 def _single(kind: RecordKind, question: Question, blank: Expression) -> Case:
     """Return the expression for a question with one answer. It agrees with `Question.answer`."""
-    rewritten = [When(found, then=_text(code)) for code, found in _only_in_text(kind, question).items()]
+    rewritten = [When(found, then=_text(code)) for code, found in _in_text(kind, question).items()]
     stored = [When(_is_stored(question, code), then=_text(code)) for code in question.choices]
     other = When(_is_other(question), then=_text(stored_answers.OTHER))
     # A location that was given before the answer on the cloud became "no" is void.
@@ -120,9 +124,9 @@ def _several(kind: RecordKind, question: Question, blank: Expression) -> Coalesc
     """Return the expression for a question with several answers. It agrees with `Question.answer`."""
     stored = {code: _is_stored(question, code) for code in question.choices}
     codes: Expression = _json_items(stored | {stored_answers.OTHER: _is_other(question)})
-    if rewritten := _only_in_text(kind, question):
-        written = When(reduce(or_, rewritten.values()), then=_json_items(_in_text(kind, question)))
-        codes = Case(written, default=codes, output_field=_TEXT)
+    if in_text := _in_text(kind, question):
+        is_rewritten = reduce(or_, (found & ~stored[code] for code, found in in_text.items()))
+        codes = Case(When(is_rewritten, then=_json_items(in_text)), default=codes, output_field=_TEXT)
     listed = Concat(_text("["), Substr(codes, 2), _text("]"), output_field=_TEXT)
     return Coalesce(NullIf(listed, _text("[]")), blank, output_field=_TEXT)
 
@@ -150,32 +154,32 @@ def _in_text(kind: RecordKind, question: Question) -> dict[str, Q]:
         return {}
     text = Replace(target, _text("\r"), _text(""), output_field=_TEXT)
     lines = Concat(_text("\n"), text, _text("\n"), output_field=_TEXT)
-    sentences = {code: localize(one.sentence) for code, one in question.choices.items() if one.sentence}
+    sentences = {code: localize(choice.sentence) for code, choice in question.choices.items() if choice.sentence}
     return {code: Q(Contains(lines, f"\n{sentence}\n")) for code, sentence in sentences.items()}
-
-
-def _only_in_text(kind: RecordKind, question: Question) -> dict[str, Q]:
-    return {code: found & ~_is_stored(question, code) for code, found in _in_text(kind, question).items()}
 
 
 def _is_stored(question: Question, code: str) -> Q:
     """Return a filter for the records that store the choice, by its code or by the label that release 0.4.0 stored."""
     released = fixture("interview-released").get(question.key, {}).get("choices", {})
     labels = [label for label, its_code in released.items() if its_code == code]
+    if not question.multiple:
+        return Q(In(_stored(question, "__0"), [code, *labels]))
     # SQLite returns a JSON list with its escapes, and PostgreSQL without.
-    spellings = {json.dumps(one, ensure_ascii=escaped) for one in (code, *labels) for escaped in (True, False)}
-    return reduce(or_, (Q(Contains(_stored_list(question), one)) for one in sorted(spellings)))
+    spellings = {
+        json.dumps(spelling, ensure_ascii=escaped) for spelling in (code, *labels) for escaped in (True, False)
+    }
+    return reduce(or_, (Q(Contains(_stored(question), spelling)) for spelling in sorted(spellings)))
 
 
 def _is_other(question: Question) -> Q:
-    return Q(Contains(_stored_list(question), f'"{stored_answers.OTHER_TEXT_PREFIX}'))
+    return Q(Contains(_stored(question), f'"{stored_answers.OTHER_TEXT_PREFIX}'))
 
 
-def _stored_list(question: Question) -> Coalesce:
-    """Return an expression for the JSON text of the question's stored codes, or ""."""
+def _stored(question: Question, path: str = "") -> Coalesce:
+    """Return an expression for the text of the question's JSON list of codes, or of its item at `path`; else ""."""
     released = fixture("interview-released").get(question.key)
     names = [question.key, *([released["label"]] if released else [])]
-    return Coalesce(*(Cast(KT(f"answers__{name}"), _TEXT) for name in names), _text(""), output_field=_TEXT)
+    return Coalesce(*(Cast(KT(f"answers__{name}{path}"), _TEXT) for name in names), _text(""), output_field=_TEXT)
 
 
 def _code(question: Question, code: str) -> Value:

@@ -10,11 +10,13 @@ from django.http import QueryDict
 from django.utils import timezone
 
 from nerima_core.web.interview import CHIPS, Block
+from registry.activities.custom_fields import values as custom_values
+from registry.activities.custom_fields.forms import add_custom_fields
 from registry.activities.kind_suggestions import suggestion_note
 from registry.activities.models import ActivityVersion
 from registry.records.interview import question_definitions, stored_answers
 from registry.records.interview.linked_contracts import linkages_beside
-from registry.records.interview.question_definitions import Question
+from registry.records.interview.question_definitions import CUSTOM, Question
 from registry.records.interview.question_reasons import cause_of_question
 from registry.records.interview.shared_answers import received_items_note, shared_line, shared_sheets
 from registry.records.interview.steps import sheets_sharing_answers
@@ -116,6 +118,8 @@ class PageForm:
             show_suggestions(form, record)
         self._offer_activities()
         form.fields = {name: form.fields[name] for name in ("lock", *self.names, *targets)}
+        if any(question.key == CUSTOM for question in questions):
+            add_custom_fields(form)
         self.texts = [form[name] for name in targets]
         for name in {"kinds", "use_forms"} & {*self.names}:
             form.fields[name].widget.attrs |= CHIPS
@@ -300,6 +304,8 @@ class PageForm:
 
     def _block(self, question: Question) -> Block:
         form = self.form
+        if question.key == CUSTOM:
+            return Block(question, question.ask, [row for row in form if custom_values.is_custom(row.name)], [])
         shown = self._fields[question]
         names = _form_names(field for field in shown if not field.is_folded)
         fields = [form[name] for name in names or [question.key]]
@@ -364,14 +370,19 @@ class PageForm:
             if f"{question.key}_other" in form.cleaned_data
         }
         missing = [*missing_fields(self.typed), *(["volume"] if self.values.get("volume") == "" else [])]
+        if "custom_values" in self.values:
+            missing += {field.name for field in custom_values.required_fields(self.typed)} - {*self.typed.custom_values}
         for name in missing:
-            if is_strict and name in self.names and name not in form.errors:
+            is_asked = name in self.names or (custom_values.is_custom(name) and name in form.fields)
+            if is_strict and is_asked and name not in form.errors:
                 form.add_error(name, form.fields[name].error_messages["required"])
         return not form.errors
 
     def _entered_values(self) -> dict[str, object]:
         given = self.form.cleaned_data
         values = {name: given[name] for name in [*self.names, *(one.name for one in self.texts)] if name in given}
+        if custom := [custom_values.field_named(name) for name in given if custom_values.is_custom(name)]:
+            values["custom_values"] = custom_values.merged(self.record.custom_values, custom, given)
         if "criterion" in values:
             values.update(criterion_figures(values.pop("criterion")))
         if "activity" in values:
@@ -400,14 +411,10 @@ class PageForm:
         given, other = self.form.cleaned_data, f"{question.key}_other"
         ticked = given[question.key] if question.multiple else list(filter(None, [given[question.key]]))
         own = " ".join(given[other].splitlines())
-        # A choice without a sentence means "none of the others", so it cannot be combined with them.
-        silent = {code for code, one in question.choices.items() if not one.sentence} | {stored_answers.UNCONFIRMED}
-        silent.update(question.alone)
-        alone = stored_answers.words(question.key, [one for one in ticked if one in silent][:1])
         if stored_answers.OTHER in ticked and not own:
             self.form.add_error(other, "「その他」の内容を入力してください。")
-        elif alone and len(ticked) > 1:
-            self.form.add_error(question.key, f"「{alone}」は、他の選択肢と同時には選択できません。")
+        elif error := question.combination_error(ticked):
+            self.form.add_error(question.key, error)
         elif is_strict and not ticked and self._is_required(question):
             self.form.add_error(
                 question.key, "選択してください。" if question.key == "makes_file" else stored_answers.CHOOSE

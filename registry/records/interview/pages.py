@@ -13,11 +13,12 @@ from django.http import QueryDict
 
 from nerima_core.organization import features
 from nerima_core.web.interview import Block, Group, Section, columns
+from registry.activities.custom_fields.values import fields_of
 from registry.activities.models import ActivityVersion
 from registry.records.interview import question_definitions, stored_answers
 from registry.records.interview.answer_reuse import prefilled_from
 from registry.records.interview.forms import NO_SYSTEM, NOTHING_KEPT, PROVIDER, PageForm
-from registry.records.interview.question_definitions import Question
+from registry.records.interview.question_definitions import CUSTOM, Question
 from registry.records.interview.steps import applies, questions_left
 from registry.records.models import LinkageVersion, RecordVersion
 from registry.records.review.checks.items import split_items
@@ -63,13 +64,14 @@ class SheetPage(PageForm):
         of_file = Group(
             "名簿やデータベースを、新たに作成しますか", [question_definitions.questions()["makes_file"]], column=2
         )
+        custom = Group("独自項目", [question_definitions.questions()[CUSTOM]], column=2)
         self.groups = sorted(
-            [*question_definitions.groups()[kind_of(record).code], of_file], key=lambda group: group.is_folded
+            [*question_definitions.groups()[kind_of(record).code], of_file, custom], key=lambda group: group.is_folded
         )
         self.unread: dict[str, object] = {}  # invalid input kept by "save and pause" (保存して中断), by field
         self.origins: dict[str, str] = {}  # note on where each prefilled value came from, by field
         self.copy_note = f"「{source.shown_title}」から写しました。" if source else ""
-        questions = self._questions(record)
+        questions = [*self._questions(record), *(custom.questions if fields_of(record) else ())]
         if source and data is None:
             record, copied = prefilled_from(record, source, questions)
             if getattr(source, "providing_activity_id", None):
@@ -186,7 +188,7 @@ class SheetPage(PageForm):
         return block.is_shut and not self.answers.get(cast(Question, block.question)) and not self._has_error(block)
 
     def _has_error(self, block: Block) -> bool:
-        return bool(block.fields[0].errors or (block.other is not None and block.other.errors))
+        return bool(any(field.errors for field in block.fields) or (block.other is not None and block.other.errors))
 
     def _refuse_contrary_choices(self) -> None:
         given = self.form.cleaned_data

@@ -14,6 +14,8 @@ from registry.records.models import RecordVersion
 from registry.records.sheets.fields import SheetField
 from registry.records.sheets.kinds import kind_of
 
+CUSTOM = "custom"  # the key of the question that stands for the custom fields (独自項目)
+
 
 @dataclass(frozen=True, eq=False)
 class Question(interview.Question):
@@ -42,7 +44,7 @@ class Question(interview.Question):
     @property
     def choice_labels(self) -> dict[str, str]:
         """The labels of all answers that the question offers, by code, with その他 and 未確認 last."""
-        labels = {code: one.label for code, one in self.choices.items()} | stored_answers.EXTRA_CHOICES
+        labels = {code: choice.label for code, choice in self.choices.items()} | stored_answers.EXTRA_CHOICES
         return {code: label for code, label in labels.items() if self.has_other or code != stored_answers.OTHER}
 
     @property
@@ -85,6 +87,19 @@ class Question(interview.Question):
             ),
             "",
         )
+
+    def combination_error(self, answer: Sequence[str]) -> str:
+        """Return a message if the answer has a choice that must stand alone beside another one, or else "".
+
+        A choice without a sentence means "none of the others".
+        """
+        alone = {code for code, choice in self.choices.items() if not choice.sentence} | {
+            *self.alone,
+            stored_answers.UNCONFIRMED,
+        }
+        if len(answer) > 1 and (found := [code for code in answer if code in alone]):
+            return f"「{stored_answers.words(self.key, found[:1])}」は、他の選択肢と同時には選択できません。"
+        return ""
 
     def sentences(self, answer: Sequence[str]) -> list[str]:
         """Return the sentences that the answer writes on the sheet, including the line for "other" (その他)."""
@@ -184,7 +199,7 @@ def answers_in_cell(record: RecordVersion, cell: str) -> str:
     A record that terminates another (終了) prints that record's answers.
     """
     asked = (one for one in questions_for(kind_of(record).code) if one.cell == cell)
-    printed = {one.key: record.printed_answers.get(one.key, one.answer(record)) for one in asked}
+    printed = {question.key: record.printed_answers.get(question.key, question.answer(record)) for question in asked}
     return "、".join(
         stored_answers.words(key, answer)
         for key, answer in printed.items()

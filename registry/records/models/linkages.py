@@ -38,6 +38,7 @@ class LinkageVersion(WithPartner, WithSystem, RecordVersion):
     """電算結合記録票 (第5号様式), fields in the order of the sheet (domain §1.7)."""
 
     IDENTITY = "linkage"
+    REGISTER = "linkage"
     TRAIL_LABELS = {"provided_items": "提供する保有個人情報"}
 
     linkage = models.ForeignKey(Linkage, models.PROTECT, related_name="versions", verbose_name="電算結合")

@@ -48,6 +48,7 @@ class OutOfPurposeUseVersion(WithPeriod, WithGrounds, RecordVersion):
     """目的外利用記録票 (第3号様式), fields in the order of the sheet (domain §1.5); kept by the using department."""
 
     IDENTITY = "use"
+    REGISTER = "out-of-purpose"
     CODE_LISTS = GROUND_CODES
 
     use = models.ForeignKey(OutOfPurposeUse, models.PROTECT, related_name="versions", verbose_name="目的外利用")

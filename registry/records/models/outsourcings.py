@@ -57,6 +57,7 @@ class OutsourcingVersion(WithPeriod, WithPartner, WithSystem, RecordVersion):
     """外部委託記録票. Its fields are those of the ward's papers on outsourcing (domain §1.8, §6.4)."""
 
     IDENTITY = "outsourcing"
+    REGISTER = "outsourcing"
     TRAIL_LABELS = {"period_from": "委託期間の初日", "period_to": "委託期間の末日"}
 
     outsourcing = models.ForeignKey(Outsourcing, models.PROTECT, related_name="versions", verbose_name="外部委託")

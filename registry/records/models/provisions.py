@@ -32,6 +32,7 @@ class ProvisionVersion(WithPeriod, WithPartner, WithGrounds, RecordVersion):
     """外部提供記録票: no source shows the form; its fields mirror 第3号様式 (domain §1.6)."""
 
     IDENTITY = "provision"
+    REGISTER = "provision"
     TRAIL_LABELS = {"period_from": "提供期間の初日", "period_to": "提供期間の末日"}
     CODE_LISTS = GROUND_CODES
 

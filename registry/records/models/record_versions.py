@@ -43,6 +43,7 @@ class RecordVersion(DepartmentScoped, VersionModel, HasPage):
 
     # Name of the foreign key to what the record is a version of; set by each kind.
     IDENTITY: str
+    REGISTER: str  # the kind's code, by which a custom field names its register
     # 提供課の同意の撤回: a column of a 目的外利用 alone.
     consent_ends_on: date | None = None
     # The office settles the route when it accepts.

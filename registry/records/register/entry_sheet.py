@@ -1,13 +1,16 @@
 """Builds a record's (記録票) own page: the sheet, and below it the values that the sheet does not print."""
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 
 from nerima_core.common.row_fields import RowsField
 from nerima_core.history.record_history import VersionSummary
+from registry.activities.custom_fields.values import fields_of
 from registry.filing.sheets.entry_sheet import EntrySheet
 from registry.filing.sheets.lines import SheetLine
-from registry.records.interview import stored_answers
-from registry.records.interview.cells import all_questions, question_of
+from registry.records.interview.answer_columns import lasting_questions
+from registry.records.interview.cells import question_of
+from registry.records.interview.late_answers import is_printed
+from registry.records.interview.steps import applies
 from registry.records.models import RecordVersion
 from registry.records.proposals.presenting import row_tables
 from registry.records.register.superseded import version_before
@@ -25,14 +28,14 @@ def entry_sheet(
 ) -> EntrySheet:
     """Build the on-screen view of a record's printed form (記録票), with the answers that it omits listed below.
 
-    An end (終了) gets no such list. `confirm_url` is where the reader can settle whether the record has a category of
-    data, if that is still unconfirmed (未確認).
+    An end (終了) gets no such list. `confirm_url` is where the reader can give an answer that is still
+    unconfirmed (未確認).
     """
     entry = EntrySheet(record, chapters, tables=row_tables(record))
     entry.read(kind_of(record).sheet_code, version_before(record) if marks_change else None)
     if not record.is_end:
         printed = {line.key: line.text for line in entry.lines}
-        answers = [*_fields(record, printed, confirm_url), *_choices(record, printed)]
+        answers = [*_fields(record, printed, confirm_url), *_choices(record, confirm_url), *_custom_fields(record)]
         entry.answers = sorted(answers, key=lambda line: line.is_long)
     return entry
 
@@ -52,14 +55,26 @@ def _fields(record: RecordVersion, printed: dict[str, str], confirm_url: str) ->
             yield SheetLine(name, kind.label_of(name), text)
 
 
-def _choices(record: RecordVersion, printed: Collection[str]) -> Iterator[SheetLine]:
+def _choices(record: RecordVersion, confirm_url: str) -> Iterator[SheetLine]:
     """Yield lines for the record's multiple-choice answers that appear nowhere else on its page.
 
-    Questions marked `per_filing` are skipped. An answer that generates a sentence is already shown in that sentence's
-    field. An "unconfirmed" (未確認) answer generates none.
+    Questions marked `per_filing` are skipped, and so is an answer whose sentence or cell shows it. Of the unanswered
+    ones, only those on the cloud are listed.
     """
-    for question in all_questions(record):
-        is_known = stored_answers.UNKNOWN.isdisjoint(question.answer(record))
-        is_written = is_known and (question.cell in printed or question.target(record))
-        if question.choices and not (is_written or question.per_filing) and (words := question.words(record)):
-            yield SheetLine(question.key, question.label, words)
+    for question in lasting_questions(kind_of(record)):
+        text = getattr(record, question.target(record), "")
+        is_written = any(sentence in text for sentence in question.written_on(record))
+        if is_written or is_printed(question, record):
+            continue
+        if words := question.words(record):
+            yield SheetLine(question.key, question.label, words, url=confirm_url if question.optional else "")
+        elif question.optional and applies(question, record, [record]):
+            yield SheetLine(question.key, question.label, UNCONFIRMED, url=confirm_url)
+
+
+def _custom_fields(record: RecordVersion) -> Iterator[SheetLine]:
+    if not record.custom_values:  # this saves a query on most pages
+        return
+    for field in fields_of(record):
+        if text := field.text_in(record.custom_values):
+            yield SheetLine(field.name, field.label, text)

@@ -14,7 +14,7 @@ from registry.records.sheets.values import written
 
 def differs(earlier: RecordVersion, record: RecordVersion) -> bool:
     """Return whether a field or a choice has changed between two states of a record."""
-    others = ("answers", "ends_on", "end_reason")
+    others = ("answers", "custom_values", "ends_on", "end_reason")
     return bool(between(earlier, record)) or any(getattr(earlier, name) != getattr(record, name) for name in others)
 
 

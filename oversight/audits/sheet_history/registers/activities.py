@@ -51,7 +51,7 @@ class ActivityEntry(FiledEntry[ActivityVersion]):
             TracedField("purpose_notices", "利用目的の明示", "", _purpose_notices),
             TracedField("registered_on", "登録年月日", "registered_on", _registered_on),
             TracedField("changed_on", "変更年月日", "changed_on", _changed_on, starts_blank=True),
-            *custom_fields(ActivityVersion),
+            *custom_fields(ActivityVersion.REGISTER),
         ]
 
 

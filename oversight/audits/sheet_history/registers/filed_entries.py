@@ -84,8 +84,8 @@ def declared_columns(model: type[Model], declared: Sequence[EntryField]) -> Iter
             yield traced_column(model, field.name, field.cell, starts_blank=field.name in _OF_EACH_VERSION)
 
 
-def custom_fields(model: type[FiledVersion]) -> Iterator[TracedField]:
-    for field in defined_fields(model.REGISTER):
+def custom_fields(register: str) -> Iterator[TracedField]:
+    for field in defined_fields(register):
         yield TracedField(field.name, field.label, field.name, partial(_custom_text, field))
 
 

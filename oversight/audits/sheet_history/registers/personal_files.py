@@ -51,7 +51,7 @@ class FileEntry(FiledEntry[PersonalFileVersion]):
             traced_column(PersonalFileVersion, "department", ""),
             TracedField("activities", "ファイルを利用する業務", "", _activities),
             TracedField("persons", "本人の数（最新）", "", _newest_count),
-            *custom_fields(PersonalFileVersion),
+            *custom_fields(PersonalFileVersion.REGISTER),
         ]
 
 

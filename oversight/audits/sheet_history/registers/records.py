@@ -15,6 +15,7 @@ from nerima_core.web.sheet_cells import SheetCells, read_sheet
 from oversight.audits.sheet_history.approvals import RENEWALS, ApprovedRequest, renewal_requests
 from oversight.audits.sheet_history.fields import Snapshot, TracedField, day_text, traced_column
 from oversight.audits.sheet_history.registers.base import Comment, PageLink, RegisterEntry
+from oversight.audits.sheet_history.registers.filed_entries import custom_fields
 from oversight.audits.sheet_history.writes import Write, read_writes
 from registry.filing.sheets.comment_base import CommentState
 from registry.records.filings.question_groups import column_of, day_field
@@ -53,7 +54,7 @@ class RecordEntry(RegisterEntry[RecordVersion]):
         ]
 
     def fields(self, shown: RecordVersion) -> list[TracedField]:
-        return [*self._typed_fields(), *self._answers(), *self._procedure_fields()]
+        return [*self._typed_fields(), *self._answers(), *custom_fields(self.kind.code), *self._procedure_fields()]
 
     def _typed_fields(self) -> Iterator[TracedField]:
         kind = self.kind

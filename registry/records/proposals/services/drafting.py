@@ -145,8 +145,15 @@ def edit_record(
     if lock != record.lock:
         raise StaleEdit(record)
     kind = kind_of(record)
-    own, linked = {name: values[name] for name in kind.editable if name in values}, record.activity_id
-    _write(record, own if answers is None else own | {"answers": answers}, actor, partner_change)
+    own = {name: values[name] for name in (*kind.editable, "custom_values") if name in values}
+    linked = record.activity_id
+    if answers is not None:
+        # A late answer that the clerk changes on a draft is printed like any other.
+        kept = {
+            key: text for key, text in record.printed_answers.items() if answers.get(key) == record.answers.get(key)
+        }
+        own |= {"answers": answers, "printed_answers": kept}
+    _write(record, own, actor, partner_change)
     if record.activity_id != linked:
         reassign_after_activity_link(record, actor)
     return record

@@ -18,6 +18,7 @@ from nerima_core.web.columns import Column, ColumnKind, extra_column, state_colu
 from nerima_core.web.filters import OWN, ChipFilter, SearchFilter, SelectFilter
 from nerima_core.web.lists import ListView
 from nerima_core.web.routes import link_to
+from registry.activities.custom_fields.lists import with_custom_columns
 from registry.filing.scheduled_lists import COMING, RegisterListView
 from registry.records.contracts.views.supervision_columns import supervision_columns
 from registry.records.models import Proposal, RecordVersion
@@ -98,7 +99,7 @@ class RecordListView(RegisterListView):
     def setup(self, request: HttpRequest, *, kind: RecordKind) -> None:
         super().setup(request, kind=kind)
         self.kind, self.title, self.batch, self.list_route = kind, kind.short, BATCHES[kind.code], kind.list_page
-        self.only = record_columns.FIELDS[kind.code]
+        self.only = [*record_columns.FIELDS[kind.code], "custom_values"]
         self.filters = [
             SearchFilter(label=f"{kind.short}の番号、名称、内容で検索"),
             SelectFilter("state", "効力", [("", narrowing.IN_FORCE), *narrowing.STATES.items()]),
@@ -159,7 +160,7 @@ class RecordListView(RegisterListView):
         state = [record_columns.state_on(self.day)] if "state" in self.values else []
         supervision = supervision_columns(self.user, self.day) if self.kind is OUTSOURCING else []
         usual = [*record_columns.columns_on(self.kind, self.day), *state, record_columns.NOTES]
-        return [*usual, *record_columns.EXTRA[self.kind.code], *supervision]
+        return with_custom_columns([*usual, *record_columns.EXTRA[self.kind.code], *supervision], self.kind.code)
 
     def get_column_sets(self) -> dict[str, list[str]]:
         """The facts that are asked about most, in one click."""

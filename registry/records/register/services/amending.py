@@ -98,6 +98,8 @@ def copy_for_change(record: RecordVersion, proposal: Proposal, *, position: int)
         position=position,
         replaces=record,
         answers=inheritable_answers(record.answers),
+        printed_answers=record.printed_answers,
+        custom_values=record.custom_values,
         **{kind.identity: getattr(record, kind.identity)},
         **{name: getattr(record, name) for name in kind.editable},
     )

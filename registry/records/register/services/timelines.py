@@ -15,6 +15,7 @@ from nerima_core.history.write_context import Actor, WriteContext
 from nerima_core.organization.locks import lock_rows
 from nerima_core.organization.models import Department
 from nerima_core.organization.models.departments import successors_on
+from registry.activities.models.custom_fields import Values
 from registry.filing.checkbox_explanations import drop_unticked
 from registry.filing.duplicates import is_nearly_same
 from registry.filing.procedure.version_writes import validate_and_save
@@ -59,6 +60,16 @@ def _with_answers(values: dict[str, Any], version: Version, old: Version, new: s
     return others if answers == stored_answers.read(version.answers) else others | {"answers": answers}
 
 
+def _with_custom_values(values: dict[str, Any], version: Version, old: Version, new: Values) -> dict[str, Any]:
+    """Return the merged field `values` for `version`, with its custom fields merged one by one from `old` to `new`."""
+    own = version.custom_values
+    before = old.custom_values
+    taken = {name: new.get(name) for name in {*before, *new} if own.get(name) == before.get(name)}
+    merged = {name: value for name, value in (own | taken).items() if value}
+    others = {name: value for name, value in values.items() if name != "custom_values"}
+    return others if merged == own else others | {"custom_values": merged}
+
+
 class RecordTimeline(Timeline):
     """Manages the dated versions of one kind of record (記録票), such as outsourcing.
 
@@ -87,11 +98,17 @@ class RecordTimeline(Timeline):
     def content(self, version: RecordVersion) -> Content:
         names = (name for name in self.kind.editable if name not in {*START_FIELDS, *self.kind.not_copied})
         values = {one.attname: one.value_from_object(version) for one in map(self.model._meta.get_field, names)}
-        return values | {"answers": stored_answers.inheritable_answers(version.answers)}
+        return values | {
+            "answers": stored_answers.inheritable_answers(version.answers),
+            "custom_values": version.custom_values,
+        }
 
     def rebased(self, change: Version, base: Version) -> dict[str, Any]:
         values = super().rebased(change, base)
-        return values if base == change.replaces else _with_answers(values, change, change.replaces, base.answers)
+        if base == change.replaces:
+            return values
+        values = _with_custom_values(values, change, change.replaces, base.custom_values)
+        return _with_answers(values, change, change.replaces, base.answers)
 
     def merges(self, change: Version, day: date) -> list[Merge]:
         merges = super().merges(change, day)
@@ -198,6 +215,7 @@ class RecordTimeline(Timeline):
         if provider in new and taken.get(provider, version.serializable_value(provider)) != new[provider]:
             return {}
         taken = _with_answers(taken, version, before, new["answers"])
+        taken = _with_custom_values(taken, version, before, new["custom_values"])
         if "period_to" in taken and not (taken["period_to"] and version.period_from):
             del taken["period_to"]
         early = [name for name in _LAST_DAYS if taken.get(name) and taken[name].end < version.valid_from]

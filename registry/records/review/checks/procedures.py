@@ -33,7 +33,7 @@ REASONS = {
 
 def _calling_questions(record: RecordVersion) -> list[Question]:
     """Return the record's questions whose answer can call for a record of another kind."""
-    return [one for one in questions_of(record) if one.required_kinds - {kind_of(record).code}]
+    return [question for question in questions_of(record) if question.required_kinds - {kind_of(record).code}]
 
 
 def kinds_required_by_choices(record: RecordVersion) -> list[RecordKind]:

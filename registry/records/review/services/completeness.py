@@ -1,6 +1,7 @@
 """提出の点検: what must be on the paper before the file leaves the department."""
 
 from nerima_core.history.errors import DomainError
+from registry.activities.custom_fields import values as custom_values
 from registry.records.models import RecordVersion
 from registry.records.proposals.services.criteria import require_open
 from registry.records.proposals.services.errors import RecordContradictory
@@ -21,7 +22,7 @@ def missing_fields(record: RecordVersion) -> list[str]:
 
 def missing_labels(record: RecordVersion) -> list[str]:
     """The same in the words of the form."""
-    return [kind_of(record).label_of(name) for name in missing_fields(record)]
+    return [kind_of(record).label_of(name) for name in missing_fields(record)] + custom_values.missing_labels(record)
 
 
 def require_complete(records: list[RecordVersion]) -> None:

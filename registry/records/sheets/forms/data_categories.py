@@ -5,9 +5,6 @@ They appear in a record's form and on a page of their own.
 
 from typing import Any
 
-from django import forms
-
-from nerima_core.web.forms import OptimisticLockForm
 from registry.records.models.grounds import NumberData, SensitiveData
 from registry.records.sheets.data_categories import FIELDS, UNCONFIRMED, suggestions
 
@@ -38,18 +35,3 @@ def show_suggestions(form: Any, record: Any) -> None:
     suggested = suggestions(record) if unanswered else {}
     for name in unanswered:
         form[name].help_text += suggested.get(name, "")
-
-
-class DataCategoriesForm(OptimisticLockForm):
-    """The form that confirms whether a record has sensitive information (要配慮個人情報) or My Number data
-    (特定個人情報).
-    """
-
-    sensitive_data = forms.ChoiceField(label="要配慮個人情報", required=False)
-    number_data = forms.ChoiceField(label="特定個人情報", required=False)
-    lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)
-
-    def __init__(self, *args: Any, record: Any, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        set_up_category_fields(self)
-        show_suggestions(self, record)

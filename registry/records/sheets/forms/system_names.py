@@ -23,5 +23,5 @@ class SystemNameInput(forms.TextInput):
     ) -> SafeString:
         list_id = f"{name}-in-use"
         field = super().render(name, value, (attrs or {}) | {"list": list_id}, renderer)
-        options = format_html_join("", '<option value="{}"></option>', ([one] for one in names_in_use()))
+        options = format_html_join("", '<option value="{}"></option>', ([system] for system in names_in_use()))
         return format_html('{}<datalist id="{}">{}</datalist>', field, list_id, options)

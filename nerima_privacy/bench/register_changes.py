@@ -1,10 +1,11 @@
-"""Measures the list of register changes (異動一覧) and its files against a register's list."""
+"""Measures the list of register changes (異動一覧) against a register's list, and its files."""
 
 from collections.abc import Iterator
 from itertools import cycle
 
 from django.urls import reverse
 
+from nerima_privacy.bench.list_files import measure_pdf, measure_workbook
 from nerima_privacy.bench.pages import ROUNDS, rows_a_page
 from nerima_privacy.bench.rows import BenchWard
 from nerima_privacy.bench.timing import Line, counted, statements, timed
@@ -16,7 +17,7 @@ MOST = 7
 
 
 def change_lines(ward: BenchWard) -> Iterator[Line]:
-    """Yield the lines of one fiscal year's page, Excel and PDF. The files are compared with as many contracts."""
+    """Yield the lines of one fiscal year's page and workbook, and of one week's PDF."""
     office = Visitor(ward.office)
     rounds = min(ROUNDS, ward.most_rounds)
     path = reverse("register_changes")
@@ -31,10 +32,8 @@ def change_lines(ward: BenchWard) -> Iterator[Line]:
     periods = cycle(f"{path}?from={YEAR}-04-01&to={YEAR + 1}-03-{day:02}" for day in range(1, 31))
     name = "異動一覧（全ての台帳の変更後の初回）／外部委託の一覧"
     yield timed(name, lambda: office.get(next(periods)), floor, target=TO_REGISTER, rounds=rounds)
-    for label, kind in (("Excel", "xlsx"), ("PDF", "pdf")):
-        ours = office.getter(f"{url}&event=new&f.台帳=outsourcing&export={kind}")
-        same_rows = office.getter(f"{register}?f.開始年度={YEAR}&export={kind}")
-        yield timed(f"異動一覧の{label}／外部委託の一覧の{label}", ours, same_rows, target=TO_REGISTER, rounds=rounds)
+    yield measure_workbook(ward, "異動一覧", url)
+    yield measure_pdf(ward, "異動一覧", f"{path}?from={YEAR}-04-08&to={YEAR}-04-14")
     with rows_a_page(100):
         page()
         many = statements(page)

@@ -119,6 +119,7 @@ def correct_both(ward):
     )
 
 
+@pytest.mark.both_engines
 def test_lists_what_began_changed_moved_and_ended_on_the_day_it_took_effect(ward, office):
     rows = rows_of(office, **YEAR)
     assert [row["異動日"] for row in rows][:2] == ["R5.2.1", "R5.1.1"]
@@ -180,6 +181,7 @@ def test_a_period_that_is_not_understood_is_named_and_gives_no_file(ward, office
     assert office.get(URL, query | {"format": "json"}).status_code == 400
 
 
+@pytest.mark.both_engines
 def test_a_correction_is_one_row_that_is_left_out_at_first(ward, office):
     correct_both(ward)
     assert rows_of(office) == []

@@ -33,7 +33,7 @@ NUMBERS = ["0701-02"]
 RECORD = Fields(
     shown="activity_number department_name activity_name purpose council_date consultation_number responsible",
     left_out={
-        NO_BOX: "sensitive_data number_data ground_documents reported_on end_reason",
+        NO_BOX: "sensitive_data number_data ground_documents reported_on end_reason custom_values",
         TYPED_NAME: "activity transferred_to",
     },
     steers={
@@ -41,8 +41,9 @@ RECORD = Fields(
         "it marks a sheet that is not in force": "status valid_from valid_to is_called_off is_superseded",
         "it makes the sheet a change or an end": "replaces ends_on",
         "the interview writes its answers into the other fields": "answers",
+        "it keeps a late answer out of its cell, as test_late_answers.py checks": "printed_answers",
     },
-    values={"activity_number": NUMBERS},
+    values={"activity_number": NUMBERS, "custom_values": [{"custom_1": "見本"}]},
 )
 IDENTITY = "it is the record of which this is a version"
 PERIOD = "period_from period_to continues_from"
@@ -78,13 +79,13 @@ FIELDS = {
     "linkage": with_partner(RECORD).but(
         shown="linked_on linked_until changed_on change_council_date change_consultation_number "
         "provided_items received_items",
-        left_out={NO_BOX: "onward_partners linkage_form over_outsourcing"},
+        left_out={NO_BOX: "onward_partners linkage_form over_outsourcing system_name"},
         steers={IDENTITY: "linkage"},
     ),
     "outsourcing": with_partner(RECORD).but(
         shown=f"{PERIOD} subject work items media volume protection subcontracts contract_number contract_from "
         "arrangement contract_to contract_renewal contract_method clauses_signed_on return_certificate_on",
-        left_out={NO_BOX: "last_inspected_on corrected_names"},
+        left_out={NO_BOX: "last_inspected_on corrected_names system_name"},
         steers={IDENTITY: "outsourcing", **OF_A_CHANGE},
     ),
     "out-of-purpose": with_grounds("out-of-purpose").but(

@@ -81,17 +81,20 @@ def test_a_late_answer_needs_no_version_and_leaves_the_sheet_as_it_was_accepted(
     assert all(words in page for words in ("見本システム", "国外", "契約の終了時（バックアップも）", "USBメモリ"))
     confirm(record, answer_handover=["paper"], answer_erasure=[])
     assert (answers(record, "handover", "erasure"), printed(record)) == (["紙", ""], sheet)
-    with pytest.raises(ValidationError, match="記録票に記載されている回答"):
+    with pytest.raises(ValidationError, match="記載されている回答"):
         confirm(record, answer_subcontracting=["with_consent"])
 
 
 def test_a_correction_replaces_an_unprinted_sentence_and_a_late_cloud_calls_for_the_contract():
     record = the_record(migrated(LINKAGE, linkage_form="前の行\nLGWANにより送受信する。\n次の行"))
-    change, office = the_record(change_of(record)), person(Role.OFFICE)
-    confirm(record, answer_line=["dedicated"], answer_cloud=["yes"])
+    confirm(record, answer_line=["dedicated"])
     assert record.linkage_form == "前の行\n専用回線により送受信する。\n次の行"
+    change = the_record(change_of(record))
+    with pytest.raises(ValidationError, match="変更の案件"):  # the paper on that change compares the two texts
+        confirm(record, answer_line=["lgwan"])
+    confirm(record, answer_cloud=["yes"])
     assert answers(change, "line", "cloud") == ["専用回線", "保存する"]
-    found = marks(office, record, timezone.localdate())
+    found = marks(person(Role.OFFICE), record, timezone.localdate())
     assert "missing-outsourcing-linkage" in [one.misfit.rule.code for one in found]
 
 
@@ -136,7 +139,7 @@ def test_a_table_fills_in_answers_and_changes_nothing_else_of_a_filed_record():
     }
     for wrong, words in [
         ({"委託理由": "別の理由"}, "表からは変更できません"),
-        ({"再委託の可否": "事前に承諾した場合のみ"}, "記録票に記載されている回答"),
+        ({"再委託の可否": "事前に承諾した場合のみ"}, "記載されている回答"),
         ({"保存先": "月面"}, "「国内」、「国外」"),
         ({"システムの名称": "長" * 101}, "100"),
     ]:

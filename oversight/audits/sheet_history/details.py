@@ -18,7 +18,7 @@ LINKING_COLUMNS = {
 # These columns repeat what the step's name, its reason or a traced field already shows.
 _REPEATED = {
     "id", "status", "position", "return_reason", "answers", "custom_values", "persons_lowest", "persons_highest",
-    "lowest", "highest", "number",
+    "lowest", "highest", "number", "printed_answers",
 }  # fmt: skip
 
 

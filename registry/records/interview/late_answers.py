@@ -14,11 +14,12 @@ from registry.records.interview.cells import cell_of
 from registry.records.interview.question_definitions import Question, questions
 from registry.records.models import RecordVersion
 from registry.records.sheets.kinds import RecordKind, kind_of
+from registry.records.states import Status
 
 type Answers = Mapping[str, str | list[str]]
 
 _PREFIX = "answer_"
-_PRINTED = "「{label}」は、記録票に記載されている回答です。変更の案件で修正してください。"
+_PRINTED = "「{label}」は、記録票や資料に記載されている回答です。変更の案件で修正してください。"
 _PRINTED_NUMBER_DATA = (
     "特定個人情報を含むかどうかは、根拠に関わり、記録票に記載されます。変更の案件または正誤で修正してください。"
 )
@@ -54,11 +55,17 @@ def built_in_answers(record: RecordVersion) -> dict[str, str | list[str]]:
 
 
 def is_printed(question: Question, record: RecordVersion) -> bool:
-    """Return whether the sheet prints the record's answer, or the sentence that it wrote. Then it cannot be changed."""
+    """Return whether a document prints the record's answer, or the sentence that it wrote. Then it cannot be changed.
+
+    The council's paper on a change lists how the texts of both versions differ, also those that no sheet prints.
+    """
     if question.cell and question.key not in record.printed_answers and known_answer(question, record):
         return True
     target = question.target(record)
-    return bool(cell_of(record, target)) and not {*question.written_on(record)}.isdisjoint(_lines(record, target))
+    if not target or {*question.written_on(record)}.isdisjoint(_lines(record, target)):
+        return False
+    changes = type(record).objects.filter(replaces=record.pk, ends_on=None).exclude(status=Status.WITHDRAWN)
+    return bool(cell_of(record, target) or record.is_change or (record.pk and changes.exists()))
 
 
 def set_answers(record: RecordVersion, answers: Answers) -> None:

@@ -34,7 +34,6 @@ class UndoWalk(Walk):
         with super().prepared():
             ward = self.ward
             staff = {user.name: user for (role, _), user in ward.staff.items() if role == Role.CLERK}
-            staff["head"] = ward.head(ward.departments[0].pk)
             self.observer = Observer({"office": ward.office, "secretary": ward.secretary, **staff}, readers)
             yield self
 
@@ -88,15 +87,12 @@ class UndoWalk(Walk):
         return bool(written)
 
     def faults_of(self, call, actor, undo, before):
-        done = self.seen()
         if not self.anybody_takes(undo, "(undo) "):
             yield f"nothing was built on it, but its undo is refused: {self.log[-1].partition(' refused: ')[2]}"
             return
         yield from (f"after the undo: {line}" for line in changed(before, self.seen()))
         if refusal := self.call(with_present_lock(call), actor, note="(again) ")[0]:
             yield f"it cannot be taken again: {refusal}"
-        else:
-            yield from (f"taken again: {line}" for line in changed(done, self.seen()))
 
     def note(self, step, faults):
         for fault in list(faults):

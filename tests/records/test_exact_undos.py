@@ -13,6 +13,7 @@ from nerima_core.organization.models import Role
 from registry.activities.entry_updates import queries
 from registry.activities.entry_updates.services import undo_entry_update, update_entries
 from registry.records.contracts.services import renewals
+from registry.records.contracts.services.contracts import record_contract
 from registry.records.contracts.services.partners import edit_partner
 from registry.records.contracts.services.successions import undo_partner_rename
 from registry.records.contracts.yearly_contracts import contracts_of
@@ -20,6 +21,7 @@ from registry.records.filings.links import question_url
 from registry.records.models import OutsourcingVersion, Partner
 from registry.records.proposals.services import settling, steps
 from registry.records.proposals.services.undoing import undo_acceptance
+from registry.records.register.services.reversals import undo_contract, undo_migration
 from registry.records.sheets.kinds import OUTSOURCING, PROVISION
 from tests.organization.factories import person
 from tests.records import contracts
@@ -64,7 +66,7 @@ def printed_partner():
     return list(OutsourcingVersion.objects.as_of(TODAY).values_list("partner_name", "partner_address"))
 
 
-@pytest.mark.parametrize("is_whole", [False, True])
+@pytest.mark.parametrize("is_whole", [False, pytest.param(True, marks=pytest.mark.sweep)])
 def test_a_renewal_is_undone_although_a_change_within_the_term_came_between(is_whole):
     record, other = yearly_contract("封入の委託"), yearly_contract("印刷の委託")
     department = record.proposal.department
@@ -150,6 +152,16 @@ def test_a_partner_that_an_acceptance_added_goes_with_it_unless_it_is_named_else
     assert register() == [tuple(OLD.values())]
     undo_acceptance(running(**OLD | {"partner_name": NEW_NAME}).proposal, actor=SYSTEM, **WHY)
     assert list(Partner.objects.all()) == [second.partner]
+
+
+def test_a_partner_that_a_migration_or_a_contract_added_goes_with_its_undo():
+    office = person(Role.OFFICE)
+    undo_migration(made.the_record(made.migrated(OUTSOURCING)), actor=office, **WHY)
+    record = running(partner_name="未定", partner_address="")
+    record_contract(record, values=OLD, lock=record.lock, actor=person(Role.CLERK, record.owner))
+    assert register() == [tuple(OLD.values())]
+    undo_contract(record, names=list(OLD), actor=office, **WHY)
+    assert register() == []
 
 
 @pytest.mark.parametrize("address", [OLD["partner_address"], NEW_ADDRESS])

@@ -341,6 +341,8 @@ def test_a_start_is_put_off_with_its_file_and_its_contract_and_is_no_erratum(war
     assert "正誤" not in text(clerk.open(rows[2].get_absolute_url()))
     plans.undo_plan_change(PlanChange.objects.get(), reason=WHY, actor=ward.office)
     assert [on(FEBRUARY, row) for row in rows] == rows
+    send(*take_task(ward.office, "plan_changes_to_accept"))
+    assert [on(FEBRUARY, row) for row in rows] == [None] * 3
 
 
 def test_a_contract_that_is_left_before_its_activity_is_a_task(ward):
@@ -485,6 +487,7 @@ def test_an_activity_ends_with_its_sheets_in_one_filing_and_goes_on_with_them(wa
     assert ([on(APRIL, row) for row in rows], len(on(APRIL, common).activities)) == (going_on, 2)
     plans.undo_plan_change(asked, reason=WHY, actor=ward.office)
     assert ([on(APRIL, row) for row in rows], on(APRIL, common).activities) == ([None] * 4, [ward.other.activity])
+    plans.withdraw_plan_change(asked, reason=WHY, actor=ward.office)
     replan(ward, ward.version, APRIL, MAY)
     assert [(on(MAY - DAY, row), on(MAY, row)) for row in rows] == [(row, None) for row in going_on]
     assert [len(on(day, common).activities) for day in (MAY - DAY, MAY)] == [2, 1]

@@ -220,6 +220,7 @@ def withdraw_plan_change(change: AbstractPlanChange, *, reason: str, actor: Acto
 def undo_plan_change(change: AbstractPlanChange, *, reason: str, actor: Actor) -> AbstractPlanChange:
     """Undo the acceptance (受理の取消し) of a request to move or cancel start or end dates, restoring them.
 
+    The request then awaits the office again, unless its entries have changed since or have another request.
     Raises DomainError if the old or the new date has come, or if the request canceled a start or a change.
     """
     _lock_entries(map(version_for, change.members))
@@ -236,7 +237,10 @@ def undo_plan_change(change: AbstractPlanChange, *, reason: str, actor: Actor) -
     for member in () if change.on else change.members:
         version = version_for(member)
         timeline_of(version).end_again(version, change.day, write)
-    return validate_and_save(change, write, status=Status.WITHDRAWN, return_reason=reason)
+    others = (plan_changes_for_entry(version_for(member)).filter(status__in=HANDED_ON) for member in change.members)
+    if why_outdated(change) or any(requests.exists() for requests in others):
+        return validate_and_save(change, write, status=Status.WITHDRAWN, return_reason=reason)
+    return validate_and_save(change, write, status=Status.SUBMITTED)
 
 
 def lapse_outdated(write: WriteContext, **kwargs: object) -> None:

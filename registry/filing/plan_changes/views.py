@@ -264,7 +264,7 @@ class WithdrawView(StepView):
 
 class UndoView(StepView):
     service, form_class, submit_label = services.undo_plan_change, UndoForm, "受理を取消し"
-    explanation = "誤って受理した予定の変更を取り消し、元の予定に戻します。"
+    explanation = "誤って受理した予定の変更を取り消し、元の予定に戻します。申請は、受理の前に戻ります。"
     success_message, is_destructive = "元の予定に戻しました。", True
 
 

@@ -1,6 +1,7 @@
 """Links accepted records to their entries in the partner register."""
 
 from collections.abc import Iterable
+from itertools import chain
 from typing import cast
 from uuid import uuid4
 
@@ -13,6 +14,7 @@ from registry.records.partners.locks import lock_partner_names
 from registry.records.partners.names import is_same_name, is_single_organization, partner_named
 from registry.records.partners.periods import PARTNER_KINDS, Sheet, sheets_of
 from registry.records.partners.replacements import PartnerChange, changes_partner, is_known_name, next_partner_turn
+from registry.records.states import Status
 
 
 def with_partners(records: list[RecordVersion]) -> list[Sheet]:
@@ -61,15 +63,21 @@ def link_partner(sheet: Sheet, partner: Partner | None, write: WriteContext) -> 
     sheet.partner = partner
 
 
-def drop_unused_partners(partners: Iterable[int], write: WriteContext) -> None:
-    """Delete those `partners` that an acceptance added to the register and that nothing names after its undo.
+def drop_unused_partners(partners: Iterable[int | None], added_by: str, write: WriteContext) -> None:
+    """Delete those `partners` that the undone action `added_by` put into the register, if no other row names them.
 
-    A partner that was edited since stays.
+    A partner that was edited since stays. A withdrawn record does not count, and loses its link.
     """
     lock_partner_names()
     for partner in Partner.objects.select_for_update().filter(pk__in=partners):
-        actions = list(partner.history.values_list("action", flat=True))
-        if actions == ["accept_proposal"] and not dependants({Partner: {partner.pk}}):
+        if list(partner.history.values_list("action", flat=True)) != [added_by]:
+            continue
+        rows = (sheets_of(kind).filter(partner=partner, status=Status.WITHDRAWN) for kind in PARTNER_KINDS)
+        withdrawn = list(chain.from_iterable(rows))
+        if sum(map(len, dependants({Partner: {partner.pk}}).values())) == len(withdrawn):
+            for sheet in withdrawn:
+                sheet.partner = None
+                sheet.save_as(write.actor, action=write.action, reason=write.reason)
             delete_all_as([partner], write.actor, action=write.action, reason=write.reason)
 
 

@@ -53,6 +53,5 @@ PAIRS = [
         approved,
         lambda w: services.accept_plan_change(w.change, actor=w.office),
         lambda w: services.undo_plan_change(w.change, reason=REASON, actor=w.office),
-        stays=CLOSED,
     ),
 ]

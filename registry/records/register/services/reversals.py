@@ -10,13 +10,14 @@ from django.db import transaction
 from nerima_core.common.municipality import localize
 from nerima_core.history import side_effects
 from nerima_core.history.errors import DomainError
-from nerima_core.history.write_context import Actor
+from nerima_core.history.write_context import Actor, WriteContext
 from registry.filing.timeline import timeline_of
 from registry.records.contracts.services.supervision import entries_of
 from registry.records.importing.services.completion import COUNCIL_FIELDS, carry_into_renewals
 from registry.records.importing.services.legacy_import import require_essentials
 from registry.records.linked_contracts.sheets import paired_sheet
 from registry.records.models import Confirmation, EndingAnswer, OutOfPurposeUseVersion, PeriodEnd
+from registry.records.partners.links import drop_unused_partners
 from registry.records.partners.periods import first_day_of
 from registry.records.partners.undecided_partners import FIELDS as NAMING
 from registry.records.proposals.services.locks import lock_record, locked_record
@@ -117,12 +118,14 @@ def undo_contract(record: Any, *, names: Collection[str], reason: str, actor: Ac
     """
     record = locked_record(record, actor, "undo_contract")
     others = _named_with(record) if "partner_name" in names else []
+    named = [record.partner_id] if "partner_name" in names else []
     emptied = _empty(record, "undo_contract", names, reason, actor)
     for other in map(lock_record, others):
         blanks = undoable_fields(other, "undo_contract")
         if "partner_name" in blanks:
             _empty(other, "undo_contract", [name for name in NAMING if name in names and name in blanks], reason, actor)
             side_effects.report(f"{kind_of(other).label}の相手方")
+    drop_unused_partners(named, "record_contract", WriteContext(actor, "undo_contract", reason))
     return emptied
 
 
@@ -185,6 +188,9 @@ def undo_migration(record: Any, *, reason: str, actor: Actor) -> Any:
     for row in (record.proposal, getattr(record, kind_of(record).identity)):
         row.token = uuid.uuid4()  # An import derives the token from the row, so the old token would match again.
         row.store_as(actor, action="undo_migration", reason=reason)
+    if partner := getattr(record, "partner_id", None):
+        drop_unused_partners([partner], "migrate_record", WriteContext(actor, "undo_migration", reason))
+        record.refresh_from_db(fields=["partner"])
     return record
 
 

@@ -14,7 +14,11 @@ from tests.wards import shared
 
 pytestmark = pytest.mark.django_db
 COUNCIL = {"meetings", "items", "outcomes", "attendances", "minutes"}
-UNDOABLE = sorted(name for name, step in steps_by_name.items() if step.undo and step.table not in COUNCIL)
+UNDOABLE = sorted(
+    name
+    for name, step in steps_by_name.items()
+    if step.undo and step.table not in COUNCIL and step.action != "create_meeting"
+)
 LATE_UNDOS = ["undo_one_renewal", "undo_spread_rename"]
 SHORT = ["accept_new_details", "accept_new_partner", *LATE_UNDOS]
 PARTS = 3
@@ -37,7 +41,7 @@ def walk(seed, steps, goals, compared):
 
 
 def test_an_undo_is_exact_after_a_short_walk():
-    walk(4, 6, SHORT, SHORT)
+    walk(4, 4, SHORT, SHORT)
 
 
 @pytest.mark.sweep

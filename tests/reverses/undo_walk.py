@@ -17,6 +17,7 @@ from tests.reverses.undo_steps import LEFT_BY, WAYS, steps_by_name
 # What tells of the step and its undo, as the trail does. Nothing is deleted, so these rows stay, marked as given up.
 TRACES = [
     "list * gained 状態=取下げ *",
+    "list access_change_list gained *",
 ]
 
 

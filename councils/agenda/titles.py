@@ -52,9 +52,11 @@ def titles_by_proposal(keys: Collection[int], trail: Iterable[tuple[int, str]]) 
     for key, paper, typed, is_removed, at in entries.values_list(
         "proposal", "id", "title", "is_removed", "history_date"
     ):
-        titles, title = found[key], "" if is_removed else "".join(typed.splitlines())
+        titles = found[key]
+        title = "" if is_removed else "".join(typed.splitlines())
         if titles.by_paper.get(paper) != title:
-            titles.by_paper[paper], titles.papers_changed_at = title, at
+            titles.by_paper[paper] = title
+            titles.papers_changed_at = at
             titles.of_papers.add(title)
     return found
 

@@ -93,7 +93,8 @@ def print_packet(
 
 def _page_offsets(sections: list[Section], numbers: Mapping[str, str], is_double_sided: bool) -> dict[str, int]:
     """Return how many pages lie between the 次第 and each paper, by the number that `numbers` has for its label."""
-    offsets, pages = {}, 0
+    offsets = {}
+    pages = 0
     for section in sections:
         if section.label in numbers:
             offsets[numbers[section.label]] = pages

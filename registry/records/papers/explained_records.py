@@ -9,10 +9,10 @@ def records_of(paper: Paper, wording: Wording) -> list[RecordVersion]:
     """Return the proposal's records of the paper's kinds. Of several papers of one kind, each has those it names."""
     kinds = [KINDS[code] for code in wording.get("records", ())]
     records = [record for record in paper.proposal.records() if kind_of(record) in kinds]
-    beside = [one for one in paper.proposal.papers.in_use() if one.layout_code == paper.layout_code]
+    beside = [other for other in paper.proposal.papers.in_use() if other.layout_code == paper.layout_code]
     if len(beside) < 2:
         return records
-    texts = {one.pk: "".join([one.title, *one.sections.values_list("text", flat=True)]) for one in beside}
+    texts = {other.pk: "".join([other.title, *one.sections.values_list("text", flat=True)]) for other in beside}
     named = [record for record in records if _names(texts[paper.pk], record)]
     if paper.pk == beside[0].pk:
         # What no paper names stays with the first.

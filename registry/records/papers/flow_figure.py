@@ -19,11 +19,15 @@ FONT_SIZE = 14
 RADIUS = 10  # of the circle around a step's number
 _WIDTH = 680
 _MARGIN = 2
-_NARROWEST_BOX, _WIDEST_BOX = 72, 160
-_NARROWEST_GAP, _WIDEST_GAP = 52, 140
+_NARROWEST_BOX = 72
+_WIDEST_BOX = 160
+_NARROWEST_GAP = 52
+_WIDEST_GAP = 140
 _LINE = 18
 _MOST_LINES = 6
-_ROW, _DENSE_ROW, _MOST_SPACIOUS_ROWS = 36, 25, 14
+_ROW = 36
+_DENSE_ROW = 25
+_MOST_SPACIOUS_ROWS = 14
 _HEAD = 9  # the length of an arrowhead
 _PNG_SCALE = 3  # about 300 dpi
 
@@ -90,7 +94,8 @@ def moves_of(steps: Sequence[Mapping[str, str]]) -> list[Move]:
     spellings: dict[str, str] = {}
     moves: list[Move] = []
     for number, step in enumerate(steps, start=1):
-        source, target = step.get("source", ""), step.get("target", "")
+        source = step.get("source", "")
+        target = step.get("target", "")
         if source or target:
             source = source or (moves[-1].target if moves else target)
             names = [spellings.setdefault(name_key(name), name) for name in (source, target or source)]
@@ -104,7 +109,8 @@ def lay_out(steps: Sequence[Mapping[str, str]]) -> Figure | None:
     parties = list(dict.fromkeys(name for move in moves for name in (move.source, move.target)))
     if not parties:
         return None
-    count, room = len(parties), _WIDTH - 2 * _MARGIN
+    count = len(parties)
+    room = _WIDTH - 2 * _MARGIN
     box_width = max(_NARROWEST_BOX, min(_WIDEST_BOX, (room - _NARROWEST_GAP * (count - 1)) // count))
     gap = max(_NARROWEST_GAP, min(_WIDEST_GAP, (room - box_width * count) // max(count - 1, 1)))
     used = box_width * count + gap * (count - 1)
@@ -147,7 +153,7 @@ def as_png(figure: Figure) -> bytes:
         draw.circle(scaled(arrow.centre)[0], RADIUS * _PNG_SCALE, "white", "black", _PNG_SCALE)
     path, index = glyphs.find_font(glyphs.FAMILIES[0])
     font = ImageFont.truetype(path, FONT_SIZE * _PNG_SCALE, index=max(index, 0))
-    for label in [*(one for box in figure.boxes for one in box.labels), *(arrow.label for arrow in figure.arrows)]:
+    for label in [*(name for box in figure.boxes for name in box.labels), *(arrow.label for arrow in figure.arrows)]:
         draw.text(scaled((label.x, label.y))[0], label.text, "black", font, anchor="ms")
     content = BytesIO()
     picture.save(content, "PNG")
@@ -163,7 +169,8 @@ def _wrapped(name: str, most: int) -> list[str]:
 
 def _arrow(number: int, source: Box, target: Box, y: int, gap: int) -> Arrow:
     if source is target:  # The arrow leaves its number and turns back to it.
-        x, direction = source.x + source.width // 2 - 8, -1
+        x = source.x + source.width // 2 - 8
+        direction = -1
         line = [(x, y - 6), (x + 28, y - 6), (x + 28, y + 5), (x + RADIUS - 1, y + 5)]
     else:
         direction = 1 if source.x < target.x else -1

@@ -94,7 +94,8 @@ def flow_pages(paper: Paper, address: Callable[[StoredFile], str]) -> list[FlowP
 
 def with_pictures(pages: Sequence[FlowPage]) -> tuple[list[FlowPage], dict[str, bytes]]:
     """Return the pages with their drawn figures turned into pictures, and those pictures by digest."""
-    converted, pictures = [], {}
+    converted = []
+    pictures = {}
     for page in pages:
         if page.drawn is None:
             converted.append(page)

@@ -111,7 +111,8 @@ def _parts(
 ) -> Iterator[_Own | PdfPart]:
     sheet = sheets.get(PAPER)
     layout = sheets.layout_for(sheet, paper, today=today)
-    values, pictures = sheet.values(paper), output.pictures_of(sheet, paper)
+    values = sheet.values(paper)
+    pictures = output.pictures_of(sheet, paper)
     # The workflow is bound apart from the paper, so that it can follow a figure that is attached as a PDF.
     yield _Own(str(paper), sheets.render_fragment(sheet, {**values, "flows": ()}, layout), pictures)
     flows = [_flow(page, pictures) for page in values["flows"]]

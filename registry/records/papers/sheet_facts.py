@@ -69,7 +69,7 @@ def text_from_sheets(key: str, starter: str, layout_code: str, records: Sequence
         used = (_items_used(one) for one in sheets if isinstance(one, WithGrounds))
         parts = ["\n".join(dict.fromkeys(filter(None, used)))]
     elif key == "reason" and "criterion" in layout_code and not starter:
-        parts = ["\n".join(dict.fromkeys(line for one in sheets for line in _reason_lines(one) if line))]
+        parts = ["\n".join(dict.fromkeys(line for sheet in sheets for line in _reason_lines(sheet) if line))]
     elif key == "method":
         parts = ["\n".join(dict.fromkeys(filter(None, map(_use_forms, sheets))))]
     elif key == "partner":

@@ -133,7 +133,8 @@ class PaperForm(PrintedTextForm, ProjectForm):
             self._catch_up()
 
     def _add_sheet_fields(self, row: PaperSection) -> None:
-        key, text = row.key, self.fields[f"text_{row.key}"]
+        key = row.key
+        text = self.fields[f"text_{key}"]
         self.fields[f"shown_{key}"] = forms.CharField(
             label=f"記録票の内容（{text.label}）", required=False, initial=row.sheet_text, widget=forms.HiddenInput
         )

@@ -79,7 +79,7 @@ def _flow_url(paper: Paper, layout: SheetLayout) -> str:
         return ""
     kinds = [KINDS[code] for code in layout.wording.get("records", ()) if "flow_steps" in KINDS[code].editable]
     drafts = (kind.model.objects.filter(proposal=paper.proposal_id, status=Status.DRAFT) for kind in kinds)
-    records = [one for rows in drafts for one in rows.order_by("position", "pk") if not one.is_end]
+    records = [record for rows in drafts for record in rows.order_by("position", "pk") if not record.is_end]
     records.sort(key=lambda record: not record.flow_steps)
     return question_url(records[0], field="flow_steps") if records else ""
 

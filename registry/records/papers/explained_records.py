@@ -12,7 +12,7 @@ def records_of(paper: Paper, wording: Wording) -> list[RecordVersion]:
     beside = [other for other in paper.proposal.papers.in_use() if other.layout_code == paper.layout_code]
     if len(beside) < 2:
         return records
-    texts = {other.pk: "".join([other.title, *one.sections.values_list("text", flat=True)]) for other in beside}
+    texts = {other.pk: "".join([other.title, *other.sections.values_list("text", flat=True)]) for other in beside}
     named = [record for record in records if _names(texts[paper.pk], record)]
     if paper.pk == beside[0].pk:
         # What no paper names stays with the first.

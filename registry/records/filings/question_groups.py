@@ -1,4 +1,4 @@
-"""Finds the questions that one edit link (変更) on a sheet opens: those of a cell, a field or a check,
+"""Finds the questions that one edit link (変更) on a sheet opens: those of a cell or a field,
 or a single one.
 """
 
@@ -10,7 +10,6 @@ from registry.activities.custom_fields.values import fields_of
 from registry.records.interview import question_definitions
 from registry.records.interview.cells import all_questions, cell_of, question_of, questions_in
 from registry.records.interview.question_definitions import CUSTOM, Question
-from registry.records.interview.steps import applies
 from registry.records.models import RecordVersion
 from registry.records.sheets.kinds import LINKAGE, kind_of
 
@@ -64,8 +63,8 @@ def day_field(change: RecordVersion) -> str:
 def find_topic(record: RecordVersion, records: Sequence[RecordVersion], query: Mapping[str, Any]) -> Topic | None:
     """Return the questions for editing the part of a record (記録票) that the URL query selects, or None if none.
 
-    The query has `question`, `cell`, `day` (a change's effective date), or `field` with an optional `check`, the code
-    of an automatic check whose unanswered questions are preferred. `records` are all records of the proposal.
+    The query has `question`, `cell`, `day` (a change's effective date), or `field`. `records` are all records of the
+    proposal.
     """
     if query.get("question") == CUSTOM and not record.is_end and fields_of(record):
         return choice_topic(record, [question_definitions.questions()[CUSTOM]])
@@ -77,11 +76,6 @@ def find_topic(record: RecordVersion, records: Sequence[RecordVersion], query: M
         return replace(topic, label="変更する日", only=day_field(record))
     if "cell" in query:
         return cell_topic(record, query.get("cell", ""), records)
-    if check := query.get("check"):
-        settling = [question for question in all_questions(record) if question.settles and question.check == check]
-        unanswered = [choice for choice in settling if applies(choice, record, records) and not choice.answer(record)]
-        if unanswered:
-            return choice_topic(record, unanswered)
     return field_topic(record, query.get("field", ""), records)
 
 

@@ -12,6 +12,7 @@ from registry.records.filings.question_groups import CHANGE_DAY, CHOICE_PREFIX, 
 from registry.records.interview.cells import all_questions, cell_of, printing_cells, question_of
 from registry.records.interview.question_definitions import CUSTOM, Question
 from registry.records.interview.steps import applies, shares_answer
+from registry.records.interview.unconfirmed import is_left_open
 from registry.records.models import RecordVersion
 from registry.records.review.comparing import text_of
 from registry.records.sheets.data_categories import FIELDS as CATEGORIES
@@ -84,6 +85,7 @@ def _unprinted_choice_lines(
             continue  # the answer applied only to the filing that created this version
         url = question_url(record, question=question.key)
         line = SheetLine(CHOICE_PREFIX + question.key, question.label, question.words(record), url=url)
+        line.is_minor = not record.valid_from and is_left_open(question, record)
         if not record.valid_from and any(_has_sentence(other, question) for other in sharing):
             line.note = "この回答から作成した文は、書き換えられています。回答が記録票の記載と合うか確認してください。"
         former = [(label, question.words(version)) for label, version in earlier if not question.per_filing]

@@ -37,7 +37,7 @@ from registry.records.sheets.forms.data_categories import show_suggestions
 from registry.records.sheets.forms.parts import criterion_figures, with_criterion
 from registry.records.sheets.inherited_values import carried_values, earlier_of_another_kind
 from registry.records.sheets.kinds import is_judged_by_act, kind_of
-from registry.records.sheets.legal_grounds import BETWEEN_ORGANS, allowed_families
+from registry.records.sheets.legal_grounds import BETWEEN_ORGANS, allowed_families, in_statute_order
 
 NOTHING_KEPT = "nothing_kept"
 NO_SYSTEM = "no_system"
@@ -260,7 +260,8 @@ class PageForm:
         kept |= {*getattr(self.record, "grounds", ())}
         field = cast(forms.ChoiceField, self.form.fields["grounds"])
         groups = cast(list[tuple[str, list[tuple[str, str]]]], field.choices)
-        field.choices = [one for _, group in groups for one in group if one[0] in kept]
+        labels = {code: label for _, group in groups for code, label in group if code in kept}
+        field.choices = [(code, labels[code]) for code in in_statute_order(labels)]
         if BETWEEN_ORGANS in families and is_judged_by_act(self.record):
             field.help_text = BETWEEN_ORGANS.rule
         field.widget.attrs["class"] = "boxes-v"
@@ -333,7 +334,8 @@ class PageForm:
             required=False,
             initial=self.provider,
             empty_label="選択してください",
-            help_text="どの課の、どの業務の情報ですか。提出すると、その課に確認を求めます。",
+            help_text="どの課の、どの業務の情報ですか。他の課の業務であれば、提出後にその課に確認を求めます。"
+            "他の実施機関（教育委員会など）の情報は、保有する課が外部提供として届け出ます。",
         )
         self.form.needed = self.form.needed - {field.name for field in block.fields} | {PROVIDER}
         return replace(block, fields=[self.form[PROVIDER]], more=block.all_fields)

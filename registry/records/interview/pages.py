@@ -24,17 +24,19 @@ from registry.records.models import LinkageVersion, RecordVersion
 from registry.records.review.checks.items import split_items
 from registry.records.sheets import activity_values
 from registry.records.sheets.data_categories import FIELDS as CATEGORIES
-from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, is_judged_by_act, kind_of
+from registry.records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING, is_judged_by_act, kind_of
 from registry.records.sheets.legal_grounds import (
-    BETWEEN_ORGANS,
     CURRENT_GROUNDS,
     GroundFamily,
     allowed_families,
     families_by_body,
+    in_statute_order,
     number_family,
 )
 
 _NUMBERED = re.compile(r"[(（]?(\d+)[)）.．]?\s*(.+)")
+# 末日 shares its row, and its note, with the first day.
+_PERIOD_NOTES = {"period_from": "以降継続でなければ、末日とともに必須", "period_to": ""}
 
 
 def _items_of(text: str) -> list[str]:
@@ -81,7 +83,8 @@ class SheetPage(PageForm):
         if "sensitive_data" in self.names:
             self.ask_categories()
             self.form.initial.update({name: getattr(record, name) or None for name in CATEGORIES})
-        self.form.needed |= {*CATEGORIES, "period_from", "period_to", "measures"}
+        self.form.needed |= {*CATEGORIES, "measures"}
+        self.form.optional_notes = self.form.optional_notes | _PERIOD_NOTES
         if "makes_file" in self.form.fields:
             field = cast(forms.ChoiceField, self.form.fields["makes_file"])
             field.choices = [
@@ -110,25 +113,36 @@ class SheetPage(PageForm):
     def _finished(self, block: Block) -> Block:
         question = cast(Question, block.question)
         names = [field.name for field in block.all_fields]
+        self._announce_further_sheets(question, block.fields[0])
+        # 以降継続 is the alternative to a period, so it must be in view before the period is typed.
+        unfolded = [field for field in block.more if field.name == "continues_from"]
         return replace(
             block,
+            fields=[*block.fields, *unfolded],
+            more=[field for field in block.more if field not in unfolded],
             origins=self.origins,
             is_shut=not self._is_applicable(question, self.record),
             is_routine=bool({"business": self.record.responsible, "provider": self.provider}.get(question.key)),
             aid="records/_registered_values.html" if self.items in names else "",
         )
 
+    def _announce_further_sheets(self, question: Question, field: forms.BoundField) -> None:
+        """Say in the field's help text which of its choices adds another record to the proposal."""
+        present = {kind_of(sheet).code for sheet in [self.record, *self.records]}
+        for choice in question.choices.values():
+            if choice.calls_for and choice.calls_for not in present and features.is_on(choice.calls_for):
+                field.help_text += f"「{choice.label}」の場合は、{KINDS[choice.calls_for].label}も作成します。"
+
     def _narrow_grounds(self) -> None:
         """List every legal ground that could apply, because answers on this same page decide which are available."""
-        between = [BETWEEN_ORGANS] if kind_of(self.record) is OUT_OF_PURPOSE else []
         ticked = self.form["grounds"].value() or []
-        self._offer_grounds([*families_by_body(self.record), *between, number_family(self.record)], ticked)
+        self._offer_grounds([*families_by_body(self.record), number_family(self.record)], ticked)
 
     def _offer_grounds(self, families: Sequence[GroundFamily], ticked: Sequence[str]) -> None:
         grounds = [ground for family in families for ground in family.grounds]
         grounds += [CURRENT_GROUNDS[code] for code in ticked if code in CURRENT_GROUNDS]
         field = cast(forms.ChoiceField, self.form.fields["grounds"])
-        field.choices = [(ground.value, str(ground.label)) for ground in dict.fromkeys(grounds)]
+        field.choices = [(ground.value, str(ground.label)) for ground in in_statute_order(grounds)]
         field.widget.attrs["class"] = "boxes-v"
 
     def _adds_linkage(self) -> bool:

@@ -6,11 +6,12 @@ from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from incidents.models import ActorKind, Incident
-from registry.activities.impact import Subject
 from registry.records.models import OutsourcingVersion, Partner
-from registry.records.partners.names import partner_key
+from registry.records.partners.names import partner_key, partner_named
 from registry.records.partners.periods import CompanyPeriod, company_periods, period_containing, period_on, periods_of
+from registry.records.register.companies import Company
 from registry.records.register.current_names import names_of
+from registry.records.sheets.kinds import OUTSOURCING
 
 
 def period_of_incident(incident: Incident, periods: Sequence[CompanyPeriod]) -> CompanyPeriod | None:
@@ -52,9 +53,28 @@ def has_unlisted_subcontractor(incident: Incident) -> bool:
     versions = OutsourcingVersion.objects.filter(outsourcing=incident.outsourcing_id, valid_from__isnull=False)
     if period := period_of_incident(incident, periods_of(incident.outsourcing_id)):
         versions = versions.filter(pk__in=[version.pk for version in period.versions])
-    recorded = [partner_key(row["name"]) for version in versions for row in version.subcontracts or ()]
-    noted = partner_key(incident.actor_note)
-    return not any(noted in name or name in noted for name in recorded)
+    return not any(_may_be_at(incident, row["name"]) for version in versions for row in version.subcontracts or ())
+
+
+def company_at(incident: Incident) -> Partner | str | None:
+    """Return the company at which the incident happened, as a partner or by its name, or None if it was at none.
+
+    At a subcontractor, that is the one on the contract's record that the incident's note means, if only one fits.
+    """
+    if incident.actor == ActorKind.WARD or (incident.partner and incident.actor != ActorKind.SUBCONTRACTOR):
+        return incident.partner
+    if (sheet := contract_of(incident)) is None:
+        return incident.partner
+    names = {row["name"] for row in sheet.subcontracts if _may_be_at(incident, row["name"])}
+    if len(names) == 1:
+        return partner_named(name := names.pop()) or name
+    return incident.partner or sheet.partner or (None if sheet.partner_is_open else sheet.partner_name or None)
+
+
+def _may_be_at(incident: Incident, subcontractor: str) -> bool:
+    """Return whether the incident happened at a subcontractor, and its note does not name another than this one."""
+    noted, name = partner_key(incident.actor_note), partner_key(subcontractor)
+    return incident.actor == ActorKind.SUBCONTRACTOR and (noted in name or name in noted)
 
 
 def require_one_company(incident: Incident) -> None:
@@ -73,7 +93,7 @@ def require_one_company(incident: Incident) -> None:
 def without_other_companies(incidents: Iterable[Incident], subject: object) -> list[Incident]:
     """Return the incidents, except those linked to `subject` only through another contractor of the same outsourcing.
 
-    An outsourcing can have several contractors over time. `subject` is an outsourcing record or a partner. For anything
+    An outsourcing can have several contractors over time. `subject` is an outsourcing record or a company. For anything
     else, all incidents are kept.
     """
     incidents = list(incidents)
@@ -84,20 +104,18 @@ def without_other_companies(incidents: Iterable[Incident], subject: object) -> l
 
 
 def _concerns(incident: Incident, subject: object, periods: Sequence[CompanyPeriod] | None) -> bool:
-    if not periods:
-        return True
-    period = period_of_incident(incident, periods)
-    versions = period.versions if period else []
+    period = period_of_incident(incident, periods) if periods else None
     match subject:
-        case OutsourcingVersion():
+        case OutsourcingVersion() if periods:
             return period is period_containing(periods, subject.pk)
-        case Partner() if incident.partner is None:
-            return period is not None and any(
-                _names_partner(period, partner) for partner in (subject, *subject.predecessors.all())
+        case Company() if incident.partner_id not in subject.partners:
+            named = [one for one in subject.mentions if one.kind == OUTSOURCING.code]
+            named = [one for one in named if one.record == incident.outsourcing_id]
+            return any(
+                (one.is_direct or _may_be_at(incident, one.name))
+                and (not periods or (period and one.pk in period.keys))
+                for one in named
             )
-        case Subject(kind="partner"):
-            names = {version.partner_name for version in versions}
-            return not names.union(names_of(incident.partner) if incident.partner else ()).isdisjoint(subject.partners)
     return True
 
 

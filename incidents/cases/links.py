@@ -8,15 +8,16 @@ from django.template.loader import render_to_string
 from django.urls import reverse
 from django.utils import timezone
 
-from incidents.cases.contractors import contract_of, without_other_companies
-from incidents.models import Incident
+from incidents.cases.contractors import company_at, contract_of, without_other_companies
+from incidents.models import ActorKind, Incident
 from nerima_core.history.versions import VersionModel
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from registry.activities.impact import Subject
 from registry.activities.models import Activity, ActivityVersion
 from registry.file_register.models import PersonalFileVersion
-from registry.records.models import OutsourcingVersion, Partner, ProvisionVersion
+from registry.records.models import OutsourcingVersion, ProvisionVersion
+from registry.records.register.companies import Company, PartnerRole, company_url
 from registry.records.register.responsible_departments import with_holders
 
 MOST = 50  # versions looked at for one name
@@ -87,6 +88,8 @@ def linked(incident: Incident) -> list[Linked]:
                 continue
             for version in register.newest(**{register.identity: key}):
                 found.append(Linked(label, register.words(version), reverse(register.page, args=[version.pk])))
+    if (company := company_at(incident)) and company != incident.partner:  # the case's own partner is linked already
+        found.append(Linked("事故のあった事業者", str(company), company_url(company)))
     return found
 
 
@@ -107,15 +110,19 @@ def _about(subject: object) -> Q | None:
             return Q(outsourcing=subject.outsourcing_id)
         case ProvisionVersion():
             return Q(provision=subject.provision_id)
-        case Partner():
-            return _naming("partner", Q(partner=subject) | Q(partner__successor=subject))
+        case Company():
+            at_subcontractor = Q(
+                actor=ActorKind.SUBCONTRACTOR, outsourcing__in=subject.contracts(PartnerRole.SUBCONTRACTOR)
+            )
+            return (
+                Q(partner__in=subject.partners)
+                | Q(outsourcing__in=subject.contracts(PartnerRole.CONTRACTOR))
+                | at_subcontractor
+            )
         case Activity():
             return _naming("activity", Q(activity=subject))
         case Subject(kind="activity"):
             return _naming("activity", Q(activity__in=subject.activities))
-        case Subject(kind="partner"):
-            contracts = OutsourcingVersion.objects.filter(partner_name__in=subject.partners, valid_from__isnull=False)
-            return Q(partner__name__in=subject.partners) | Q(outsourcing__in=contracts.values("outsourcing"))
     return None
 
 

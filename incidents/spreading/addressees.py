@@ -5,11 +5,13 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
 
+from incidents.cases.contractors import company_at
 from incidents.models import Incident
 from nerima_core.common.text import name_key
 from nerima_core.history.errors import DomainError
-from nerima_core.organization.models import Assignment, Department, Role
+from nerima_core.organization.models import Assignment, Department, Role, User
 from registry.records.models import OutsourcingVersion, Partner
+from registry.records.register.companies import company_of, exposure, holders
 
 
 @dataclass(frozen=True)
@@ -18,6 +20,7 @@ class Whom:
 
     all_departments: bool = False
     units: Collection[int] = ()
+    departments: Collection[int] = ()
     all_partners: bool = False
     names: Sequence[str] = ()
 
@@ -36,6 +39,14 @@ def others_on(incident: Incident, day: date) -> list[Department]:
     offices = Assignment.objects.as_of(day).filter(role=Role.OFFICE, stands_in_for=None)
     knowing = {incident.department_id, *offices.values_list("department", flat=True)}
     return [section for section in sections_on(day) if section.pk not in knowing]
+
+
+def others_at_company(incident: Incident, user: User, day: date) -> tuple[str, list[Department]]:
+    """Return the name of the company at which the incident happened, and the other departments whose data it holds."""
+    if (company := company_at(incident)) is None:
+        return "", []
+    found = holders(exposure(company_of(company), user, day), day)
+    return str(company), [section for section in others_on(incident, day) if section.pk in found]
 
 
 def sections_on(day: date) -> list[Department]:
@@ -60,7 +71,8 @@ def addressees(whom: Whom, incident: Incident, day: date) -> list[Addressee]:
     chosen = [
         Addressee(name, department)
         for name, department in sections.items()
-        if department in others and (whom.all_departments or department.parent_id in whom.units)
+        if department in others
+        and (whom.all_departments or department.parent_id in whom.units or department.pk in whom.departments)
     ]
     if whom.all_partners:
         chosen += [Addressee(partner.name, partner=partner) for partner in partners_on(day)]

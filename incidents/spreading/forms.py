@@ -7,12 +7,13 @@ from django import forms
 from django.utils import timezone
 
 from incidents.models import Incident, SpreadReply
-from incidents.spreading.addressees import Whom, others_on, partners_on, units_of
+from incidents.spreading.addressees import Whom, others_at_company, others_on, partners_on, units_of
 from incidents.spreading.spread_drafts import draft
 from nerima_core.common.municipality import localize_lazy
 from nerima_core.common.validators import long_text
 from nerima_core.common.working_days import working_day_on_or_after
 from nerima_core.organization import features
+from nerima_core.organization.models import User
 from nerima_core.web.forms import TwoColumnForm, TwoColumnLockForm, date_field, textarea_field
 
 DAYS_TO_ANSWER = 14
@@ -30,6 +31,7 @@ class OpenSpreadForm(TwoColumnForm):
         help_text="すべての照会先に表示されます。個人の氏名、学校や施設の名称は入力しないでください。",
     )
     due_on = date_field("回答期限")
+    departments = forms.MultipleChoiceField(required=False, widget=forms.CheckboxSelectMultiple, choices=[])
     all_departments = forms.BooleanField(
         label="すべての課", required=False, help_text="事故を報告した課と、照会する課は除きます。"
     )
@@ -48,12 +50,17 @@ class OpenSpreadForm(TwoColumnForm):
         ),
     )
 
-    def __init__(self, *args: Any, incident: Incident, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, incident: Incident, user: User, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         today = timezone.localdate()
         sections = others_on(incident, today)
         self.fields["all_departments"].label = f"すべての課（{len(sections):,}課）"
         self.fields["all_partners"].label = f"効力のある外部委託の相手方すべて（{len(partners_on(today)):,}者）"
+        company, at_stake = others_at_company(incident, user, today)
+        self.fields["departments"].label = f"{company}に個人情報の取扱いがある課"
+        self.fields["departments"].choices = [(str(one.pk), one.full_name) for one in at_stake]
+        if not at_stake:
+            del self.fields["departments"]
         if not features.is_on("outsourcings"):
             del self.fields["all_partners"]
         self.fields["units"].choices = [(str(unit.pk), words) for unit, words in units_of(sections)]
@@ -74,6 +81,7 @@ class OpenSpreadForm(TwoColumnForm):
         whom = Whom(
             all_departments=given["all_departments"],
             units={int(unit) for unit in given["units"]},
+            departments={int(one) for one in given.get("departments", ())},
             all_partners=given.get("all_partners", False),
             names=given["names"],
         )

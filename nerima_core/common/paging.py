@@ -37,11 +37,9 @@ def page_of(
     `shown` is a QuerySet in the same order as `rows` but without its filters; the page's rows are fetched from it by
     key.
     """
-    paginator = Paginator(rows, per_page)
-    if total is not None:
-        paginator.count = total
+    total = Paginator(rows, per_page).count if total is None else total
+    paginator = Paginator(range(total), per_page)  # of numbers, because a Paginator slices what it is given
     page = paginator.get_page(request.GET.get("page"))
-    total = paginator.count
     if not total:
         return ListPage(rows=[], total=0, words="", previous="", next="")
     return ListPage(

@@ -13,10 +13,12 @@ class Union:
 
     Unlike `QuerySet.union`, it can still be filtered, and gives model instances. Each has the attribute `part`, the key
     of its queryset. `ordering` names fields or annotations that every part has; ties go by part and primary key.
+    `details` prepares a part for loading its rows, so that counting and ordering do not pay for what the cells read.
     """
 
     parts: Mapping[str, QuerySet]
     ordering: tuple[str, ...] = ()
+    details: Callable[[QuerySet], QuerySet] = QuerySet.all
 
     def map(self, change: Callable[[QuerySet], QuerySet]) -> Union:
         """Return the union with `change` applied to each part."""
@@ -31,12 +33,14 @@ class Union:
 
     def __getitem__(self, span: slice) -> list[Model]:
         keys = [(place, pk) for place, pk, *_ in self._keys()[span]]
-        parts = enumerate(self.parts.values())
-        return self._load([rows.filter(pk__in=[pk for at, pk in keys if at == place]) for place, rows in parts], keys)
+        parts = {}
+        for place, (key, rows) in enumerate(self.parts.items()):
+            if pks := [pk for at, pk in keys if at == place]:
+                parts[key] = rows.filter(pk__in=pks)
+        return self._load(parts, keys)
 
     def __iter__(self) -> Iterator[Model]:
-        keys = [(place, pk) for place, pk, *_ in self._keys()]
-        return iter(self._load(list(self.parts.values()), keys))
+        return iter(self._load(self.parts, [(place, pk) for place, pk, *_ in self._keys()]))
 
     def _keys(self) -> QuerySet:
         """Return the ordered query of each row's part number and primary key, followed by the values that order it."""
@@ -53,10 +57,11 @@ class Union:
         ]
         return first.union(*rest, all=True).order_by(*order, "union_place", "union_key")
 
-    def _load(self, parts: list[QuerySet], keys: list[tuple[int, int]]) -> list[Model]:
+    def _load(self, parts: Mapping[str, QuerySet], keys: list[tuple[int, int]]) -> list[Model]:
+        places = {key: place for place, key in enumerate(self.parts)}
         found: dict[tuple[int, int], Any] = {}
-        for place, (key, rows) in enumerate(zip(self.parts, parts, strict=True)):
-            for row in rows.order_by():
+        for key, rows in parts.items():
+            for row in self.details(rows).order_by():
                 row.part = key
-                found[place, row.pk] = row
+                found[places[key], row.pk] = row
         return [found[key] for key in keys if key in found]  # another request may have changed a row in between

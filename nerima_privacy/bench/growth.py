@@ -44,9 +44,6 @@ def sample(ward: BenchWard, rows: int, *, of_run: int) -> Sample:
     office, rounds = Visitor(ward.office), min(ROUNDS, ward.most_rounds)
     pages = {"情報の流れ": "flow_map", "はじめの画面（情報公開課）": "home", "期限の暦": "due_calendar"}
     times = {name: _warm(partial(office.get, reverse(page)), rounds) for name, page in pages.items()}
-    # A date that was never requested is not cached, just as today's map is not after a change.
-    days = (f"{reverse('flow_map')}?as_of=2025-01-{day:02}" for day in range(1, 32))
-    times["情報の流れ（変更後の初回）"] = _warm(lambda: office.get(next(days)), rounds)
     times["会議要録の取込み"] = [councils.import_time() for _ in range(min(IMPORT_ROUNDS, rounds))]
     return Sample(rows, times, _move() if connection.vendor == "sqlite" and of_run <= _MOST_MOVED else None)
 

@@ -13,6 +13,7 @@ from nerima_privacy.bench import (
     imports,
     incidents,
     list_files,
+    mixed_lists,
     pages,
     prints,
     redaction,
@@ -57,6 +58,7 @@ def lines(row_count: int, most_rounds: int) -> Iterator[Line]:
         yield from pages.filtered_lines(ward)
         yield from list_files.measure_list_files(ward)
         yield from register_changes.change_lines(ward)
+        yield from mixed_lists.mixed_list_lines(ward)
         yield from roles.role_lines(ward)
         yield from searches.search_lines(ward)
         yield from pages.paper_preview_lines(ward)

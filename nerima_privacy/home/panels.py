@@ -43,6 +43,7 @@ class Panels:
     leads_with_meeting: bool = False
     meeting: Meeting | None = None
     figures: tuple[Figure, ...] = ()
+    offers_flows: bool = False
     report_year: int | None = None
     searches_history: bool = False
     trail_check: TrailCheck | None = None
@@ -57,6 +58,7 @@ def panels_of(user: User, today: date, trail: dict[int, object]) -> Panels:
     if Role.OFFICE in user.roles_today:
         totals = _TOTALS.get(today, partial(_totals, today), trail)
         panels.figures = tuple(Figure(_LABELS[page], totals[page]) for page in _LABELS if rules.may(user, page))
+        panels.offers_flows = rules.may(user, "flow_map")
         panels.report_year = year - 1 if rules.may(user, "annual_report") else None
     if rules.may(user, "change_list"):
         panels.searches_history = True

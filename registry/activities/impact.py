@@ -1,4 +1,4 @@
-"""関連記録一覧: who uses the data of a business, a file, a department or a partner on a day.
+"""関連記録一覧: who uses the data of a business, a file or a department on a day.
 
 The applications above register what they know (`Source`) and what can be asked about (`Subject`) while they start,
 as for `registry.links`. What they answer are rows in force on the day; a row that the person may not see is
@@ -41,19 +41,11 @@ class Subject:
     activities: Any = ()
     departments: Any = ()
     files: Any = ()
-    partners: Sequence[str] = ()
-    partner_url: str = ""  # its row in 相手方の台帳
-    url_kind: str = ""  # where several kinds of rows lead to a subject of this kind
-
-    @property
-    def slug(self) -> str:
-        """The kind in its URLs."""
-        return self.url_kind or self.kind
 
     @property
     def heading(self) -> str:
-        """What the uses by others are called; a partner holds nothing of its own here, it exchanges."""
-        return f"{self.title}と授受しているもの" if self.kind == "partner" else f"{self.title}の情報を利用しているもの"
+        """What the uses by others are called."""
+        return f"{self.title}の情報を利用しているもの"
 
 
 @dataclass(frozen=True)

@@ -21,7 +21,7 @@ FIRST = 3
 
 def address(subject: Subject, day: date) -> str:
     """The page of the list on `day`."""
-    return _address(subject.slug, subject.pk, day)
+    return _address(subject.kind, subject.pk, day)
 
 
 def notice(report: Report, links: Sequence[tuple[str, str, int]] = ()) -> SafeString:
@@ -30,7 +30,7 @@ def notice(report: Report, links: Sequence[tuple[str, str, int]] = ()) -> SafeSt
     `links` are (name, kind, key) of the lists; the report's own subject where none are given.
     """
     subject = report.subject
-    given = links or [(subject.title, subject.slug, subject.pk)]
+    given = links or [(subject.title, subject.kind, subject.pk)]
     context = {
         "report": report,
         "sections": [section for section in report.uses if section.total],

@@ -6,7 +6,15 @@ from nerima_core.web.menu import in_menu
 from nerima_core.web.service_views import ServiceFormView
 from nerima_core.web.strike_outs import StrikeOutView
 from registry.records.contracts.services.partners import PARTNER
-from registry.records.contracts.views import contracts, partners, renewals, successions, supervision, supervision_files
+from registry.records.contracts.views import (
+    contracts,
+    partner_page,
+    partners,
+    renewals,
+    successions,
+    supervision,
+    supervision_files,
+)
 from registry.records.filings.views import cells, changes
 from registry.records.importing import views as migration
 from registry.records.interview import views as interview
@@ -176,13 +184,14 @@ urlpatterns = [
         path("renewals/<int:pk>/withdraw/", renewals.WithdrawRenewalView.as_view(), name="withdraw_renewal"),
         path("renewals/<int:pk>/undo/", renewals.UndoRenewalView.as_view(), name="undo_renewal"),
     ),
-    path("flows/", flows.FlowMapView.as_view(), name="flow_map"),
+    path("flows/", flows.FlowListView.as_view(), name="flow_map"),
     path("register-changes/", RegisterChangesView.as_view(), name="register_changes"),
     *in_menu(
         "partner_list",
         path("partners/", partners.PartnerListView.as_view(), name="partner_list"),
         path("partners/new/", partners.CreatePartnerView.as_view(), name="create_partner"),
-        path("partners/<int:pk>/", partners.view_partner, name="view_partner"),
+        path("partners/named/<path:name>/", partner_page.CompanyView.as_view(), name="view_partner_name"),
+        path("partners/<int:pk>/", partner_page.PartnerView.as_view(), name="view_partner"),
         path("partners/<int:pk>/edit/", partners.EditPartnerView.as_view(), name="edit_partner"),
         path("partners/<int:pk>/edit/undo/", successions.UndoPartnerRenameView.as_view(), name="undo_partner_rename"),
         path(

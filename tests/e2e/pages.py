@@ -330,6 +330,7 @@ def frame():
         *[Page("due_calendar", name) for name in ("kokai-tanto", "shuno-tanto", "kansa")],
         Page("due_calendar", "kokai-tanto", query="?month=2022-03&day=2022-03-31"),
         Page("flow_map", "shuno-tanto", query="?as_of=R4.3.31"),
+        Page("flow_map", "kokai-tanto", query="?as_of=R4.3.31&view=picture"),
         Page("out_of_purpose_list", "kansa", query="?as_of=R3.12.1"),
         Page("proposal_list", "shuno-tanto", query="?status=accepted"),
     ]
@@ -661,7 +662,7 @@ def in_force():
         Page("undo_decision", "kokai-tanto", [decided.proposal_id]),
         Page("report_proposal", "kokai-tanto", [use.proposal_id]),
         Page("view_linkageversion", "kansa", [decided.pk]),
-        Page("view_impact", "shuno-tanto", ["partner", decided.pk], query="?as_of=R4.6.30"),
+        Page("view_partner_name", "shuno-tanto", ["見本の再委託先"]),
         Page("view_outofpurposeuseversion", "shingikai", [use.pk]),
         Page("view_outsourcingversion", "kansa", [OutsourcingVersion.objects.latest("pk").pk]),
         Page("view_provisionversion", "kansa", [provision_in_force().pk]),

@@ -16,7 +16,6 @@ from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from registry.records.models import Partner
-from registry.records.register.impact import partner_slug
 from registry.records.sheets.kinds import OUTSOURCING
 from tests.incidents.desk_user import DeskUser
 from tests.incidents.factories import IncidentKindFactory, reported
@@ -130,17 +129,16 @@ def test_a_contract_is_offered_fills_in_contractor_and_activity_and_shows_the_in
         partner.get_absolute_url(),
         reverse("view_activity", args=[activity.pk]),
         reverse("view_impact", args=["activity", activity.pk]),
-        reverse("view_impact", args=[partner_slug(OUTSOURCING), contract.pk]),
     ]
 
     def shown(client):
         return [incident.title in client.get(url).text for url in pages]
 
-    assert (shown(clerk), shown(stranger)) == ([True] * 6, [False] * 6)
+    assert (shown(clerk), shown(stranger)) == ([True] * 5, [False] * 5)
     incident.store_as(SYSTEM, action="edit_incident", partner=None, activity=None)  # as an earlier release stored it
-    assert shown(clerk) == [True] * 6
+    assert shown(clerk) == [True] * 5
     cancel_incident(incident, reason="誤り", actor=SYSTEM)
-    assert shown(clerk) == [False] * 6
+    assert shown(clerk) == [False] * 5
 
 
 def test_a_contractor_that_the_register_of_partners_lacks_is_named_from_the_contract():

@@ -40,7 +40,6 @@ STANDS_ON = {
     "departments/#": "organization.Department",
     "impact/activity/#": "registry.Activity",
     "impact/file/#": "file_register.PersonalFile",
-    "impact/partner/#": "records.LinkageVersion",
     "imports/#": "exchange.ImportRun",
     "dispatches/#": "dispatches.Dispatch",
     "disposal/#": "disposal.Disposal",

@@ -310,7 +310,6 @@ def test_a_leak_of_last_years_company_names_that_company_everywhere(ward):
 
     def is_listed(record):
         urls = [record.get_absolute_url(), record.partner.get_absolute_url()]
-        urls.append(reverse("view_impact", args=["outsourcing-partner", record.pk]))
         return {incident.title in text(ward.clerk, url) for url in urls}
 
     assert (is_listed(ward.record), is_listed(sheet)) == ({True}, {False})

@@ -146,9 +146,9 @@ def test_a_replaced_subcontractor_keeps_its_past_and_owes_its_disposal(ward):
     assert "「見本運送」への再委託は令和8年2月28日" in asked(ward, MARCH)
     leaver, successor = (partner(row["name"]).get_absolute_url() for row in (SUBCONTRACT, SECOND_SUBCONTRACT))
     assert "令和8年2月28日まで" in text(ward.clerk, leaver)
-    assert "効力のある記録はありません" in text(ward.clerk, leaver)
+    assert "終了・証明書なし" in text(ward.clerk, f"{leaver}?as_of={MARCH}")
     assert f"委託先：{OLD}" in text(ward.clerk, successor)
-    assert "効力のある記録はありません" not in text(ward.clerk, successor)
+    assert "終了・証明書なし" not in text(ward.clerk, successor)
     dismiss_as_shown(sheet, rule="left-subcontractor", reason="3月1日に証明書で確認", actor=ward.clerk)
     assert "見本運送" not in asked(ward, MARCH)
 

@@ -1,9 +1,11 @@
-"""情報の流れ: the picture and the table of who gets whose personal information on a day."""
+"""情報の流れ lists the records of all four kinds, and draws those that its conditions leave."""
 
 from datetime import date
+from urllib.parse import urlencode
 
 import pytest
 from django.urls import reverse
+from lxml import html
 
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Department, DepartmentKind, Role
@@ -11,76 +13,90 @@ from registry.activities.transfers.services import transfer_activity
 from registry.records.register import flows
 from registry.records.register.flow_picture import HEAD, MOST_SIDES, MOST_STRONG, picture
 from registry.records.register.flows import Flow
-from registry.records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING
+from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION
+from tests.incidents.pages import signed_in
 from tests.organization.factories import person
-from tests.records.factories import decided, reported, section, the_record
+from tests.records.factories import FOR_COUNCIL, decided, draft, reported, section, the_record
 from tests.registry.factories import registered_activity
+from tests.wards import shared
 
 DAY = date(2022, 6, 30)
 
 
-@pytest.fixture
-def clerk(client):
-    client.force_login(person(Role.CLERK))
-    return client
+def build():
+    contract = decided(OUTSOURCING, department=section("税務課"), subcontracts=[{"name": "見本倉庫", "work": "保管"}])
+    answers = {"cloud": ["yes"], "storage": ["domestic"]}
+    the_record(contract).store_as(SYSTEM, action="load_demo", sensitive_data="yes", answers=answers)
+    decided(LINKAGE, partner_name="ＡＢＣ＆Ｄ株式会社", provided_items="氏名", received_items="口座番号")
+    reported(providing_number="1303-02", providing_department=section("区立中学校"), period_to="R5.3.31")
+    provision = the_record(decided(PROVISION, **FOR_COUNCIL))
+    provision.store_as(SYSTEM, action="load_demo", foreign_country="見本国", sensitive_data="no")
+    draft(OUTSOURCING, subject="下書きの委託")
+    return signed_in(Role.CLERK, contract.department), contract.department
+
+
+_rows, ward = shared(build)
+
+
+def get(ward, query=""):
+    return ward[0].get(f"{reverse('flow_map')}?as_of=R4.6.30&{query.removeprefix('?')}")
+
+
+def listed(ward, query="", column="種類"):
+    return " ".join(row[column] for row in get(ward, f"{query}&format=json").json()["rows"])
 
 
 @pytest.mark.django_db
-def test_a_linkage_goes_both_ways_and_a_use_from_who_has_the_information_to_who_uses_it():
-    schools = section("区立中学校")
-    reported(providing_number="1303-02", providing_department=schools)
-    decided(LINKAGE, provided_items="氏名", received_items="口座番号")
-    (use,) = flows.flows(date(2022, 3, 31), KINDS)
-    assert (use.source, use.way, use.target.name) == (schools, "→", "収納課")
-    (linkage,) = flows.flows(DAY, KINDS)
-    assert (linkage.source.name, linkage.way) == ("収納課", "⇄")
+@pytest.mark.both_engines
+def test_one_list_has_the_four_kinds_and_a_question_that_a_kind_is_not_asked_is_not_unknown(ward):
+    assert listed(ward, "sort=種類") == "外部委託 電算結合 目的外利用 外部提供"
+    assert listed(ward, "sort=種類", "クラウドへの保存").split()[1:] == ["未確認", "対象外", "対象外"]
+    assert listed(ward, "sort=種類", "保存先") == "国内 未確認 対象外 国外"
+    assert listed(ward, "f.種類=目的外利用", "相手方").endswith("区立中学校")
+    wanted = {
+        "q=見本倉庫": "外部委託", "f.再委託先・経由・最終提供先.has=見本倉庫": "外部委託", "own=1": "外部委託",
+        "f.個人情報の項目.has=口座": "電算結合", "f.個人情報の項目.has=戸籍": "目的外利用",
+        "kind=provision": "外部提供", f"department={ward[1].pk}": "外部委託", "f.期間.to=R3.12.31": "目的外利用",
+    }  # fmt: skip
+    assert {query: listed(ward, query) for query in wanted} == wanted
+    columns = get(ward, "format=json").json()["columns"]
+    for name in set(columns) - {"件数・人数"}:
+        assert get(ward, urlencode({"sort": name, "format": "json"})).json()["count"] == 4, name
+    assert get(ward, urlencode({"columns": columns, "pick": 1}, doseq=True)).status_code == 200
+
+
+@pytest.mark.django_db
+def test_the_lists_that_come_with_it_are_ordinary_conditions(ward):
+    presets = {label: url for label, url, _ in get(ward, "sort=種類").context["presets"]}
+    assert {label: listed(ward, url) for label, url in presets.items()} == {
+        "すべて": "外部委託 電算結合 目的外利用 外部提供", "要配慮": "外部委託", "要配慮・クラウド": "外部委託",
+        "マイナンバー": "", "国外に保存": "外部提供", "再委託あり": "外部委託",
+    }  # fmt: skip
+    context = get(ward, presets["要配慮・クラウド"]).context
+    assert [label for label, _, is_on in context["presets"] if is_on] == ["要配慮・クラウド"]
+    assert (len(context["list"]["facets"]["chips"]), context["list"]["unknown"]["count"]) == (2, 1)
+
+
+@pytest.mark.django_db
+def test_the_picture_draws_the_rows_that_the_conditions_leave_and_each_line_opens_them(ward):
+    lines = get(ward, "view=picture").context["picture"].lines
+    assert {line.flow.kind.short: line.flow.way for line in lines} == {
+        "外部委託": "→", "電算結合": "⇄", "目的外利用": "→", "外部提供": "→",
+    }  # fmt: skip
+    assert [listed(ward, line.url) for line in lines] == [line.flow.kind.short for line in lines]
+    page = html.fromstring(get(ward, "view=picture&f.保存先=国外").text)
+    (*_, name) = page.xpath("//svg[@class='flows']/a[text]/@href")
+    (line,) = get(ward, name).context["picture"].lines
+    assert (line.flow.target, len(page.xpath("//svg[@class='flows']//path"))) == ("見守り協議会", 1)
 
 
 @pytest.mark.django_db
 def test_a_record_belongs_to_who_runs_its_business_on_the_day():
-    taxes = section("税務課")
-    version = registered_activity(number_as_printed="1309-14")
-    decided(LINKAGE, department=version.department, activity_number="1309-14")
-    transfer_activity(version, department=taxes, on=DAY, reason="移管", actor=SYSTEM)
-    (flow,) = flows.flows(DAY, KINDS)
-    assert flow.source == taxes
-
-
-@pytest.mark.django_db
-def test_every_number_opens_the_list_of_as_many_records(clerk):
-    decided(LINKAGE, partner_name="ＡＢＣ＆Ｄ株式会社")
-    decided(OUTSOURCING)
-    reported()
-    for day in (date(2022, 3, 31), DAY):
-        found = flows.flows(day, KINDS)
-        assert found
-        for flow in found:
-            answer = clerk.get(flow.url(day))
-            assert len(answer.context["rows"]) == flow.count == 1
-            frame = answer.context["list"]
-            assert [chip["pressed"] for chip in frame["filters"]] == [True, True]
-
-
-@pytest.mark.django_db
-def test_the_page_is_narrowed_by_kind_department_partner_and_words_and_given_away_as_shown(clerk):
-    decided(LINKAGE, partner_name="あおぞら銀行", provided_items="口座番号")
-    record = the_record(decided(OUTSOURCING, partner_name="みどり印刷"))
-    address, shown = reverse("flow_map"), {"as_of": "R4.6.30"}
-    both = clerk.get(address, shown)
-    assert [flow.target_name for flow in both.context["rows"]] == ["あおぞら銀行", "みどり印刷"]
-    for asked in (
-        {"kind": "outsourcing"},
-        {"department": record.proposal.department_id},
-        {"department": record.proposal.department.parent_id},
-        {"partner": "みどり印刷"},
-        {"q": "みどり印刷"},
-    ):
-        answer = clerk.get(address, shown | asked)
-        assert [flow.target_name for flow in answer.context["rows"]] == ["みどり印刷"], asked
-        file = clerk.get(address, shown | asked | {"export": "csv-utf8"}).content.decode("utf-8-sig")
-        assert [line.split('","')[2] for line in file.splitlines()[1:]] == ["みどり印刷"]
-    for asked in ({"partner": "みどり印刷"}, {"department": record.proposal.department_id}):
-        assert clerk.get(address, shown | asked | {"kind": "linkage"}).context["rows"] == [], asked
+    heir, version = section("保険課"), registered_activity(number_as_printed="1309-14")
+    decided(LINKAGE, department=version.department, activity_number="1309-14", partner_name="見本銀行")
+    transfer_activity(version, department=heir, on=DAY, reason="移管", actor=SYSTEM)
+    found = flows.grouped(flows.flows_on(person(Role.OFFICE), DAY), DAY)
+    assert [flow.source for flow in found if flow.target == "見本銀行"] == [heir]
 
 
 def many(partners: int, departments: int) -> list[Flow]:
@@ -97,7 +113,7 @@ def many(partners: int, departments: int) -> list[Flow]:
 @pytest.mark.parametrize(("partners", "departments"), [(1, 1), (40, 40), (41, 41), (617, 100)])
 def test_the_picture_has_every_record_and_no_more_names_than_fit(partners, departments):
     found = many(partners, departments)
-    drawn = picture(found, DAY)
+    drawn = picture(found, side_url=urlencode, line_url=urlencode)
     total = sum(flow.count for flow in found)
     for column in (drawn.left, drawn.right):
         assert len(column) <= MOST_SIDES
@@ -112,14 +128,6 @@ def test_the_picture_has_every_record_and_no_more_names_than_fit(partners, depar
 
 
 def test_of_many_lines_those_of_the_most_records_are_drawn_strongly_over_the_others():
-    drawn = picture(many(MOST_STRONG + 5, 8), DAY)
+    drawn = picture(many(MOST_STRONG + 5, 8), side_url=urlencode, line_url=urlencode)
     assert [line.is_faint for line in drawn.lines] == [True] * 5 + [False] * MOST_STRONG
     assert {line.flow.count for line in drawn.lines if line.is_faint} == {1, 2, 3, 4, 5}
-
-
-@pytest.mark.django_db
-def test_a_name_in_the_picture_leads_to_its_own_flows_of_the_same_day(clerk):
-    file = decided(LINKAGE, partner_name="ABC")
-    shown = clerk.get(reverse("flow_map"), {"as_of": "R4.6.30"}).text
-    assert f'href="?as_of=R4.6.30&amp;department={file.department_id}#h-picture"' in shown
-    assert 'href="?as_of=R4.6.30&amp;partner=ABC#h-picture"' in shown

@@ -132,9 +132,9 @@ def test_one_more_item_leaves_the_period_and_folds_the_earlier_findings():
     (row,) = clerk.client.get(f"{listed}&format=json").json()["rows"]
     assert (row["期間"], row["開始年度"]) == ("R5.6.1から", "令和5年度")
     assert "R5.6.1から" in words_of(clerk.open(listed).root.xpath("//tbody/tr")[0])
-    for day, changed in ((SOON - timedelta(days=1), ""), (SOON, f"（{format_date(SOON)}変更）")):
-        related = clerk.open(reverse("view_impact", args=["outsourcing-partner", record.pk], query={"as_of": day}))
-        assert related.root.xpath(f"//td[normalize-space() = '令和5年6月1日から{changed}']")
+    for day in (SOON - timedelta(days=1), SOON):
+        related = clerk.open(reverse("view_partner", args=[record.partner_id], query={"as_of": day}))
+        assert related.root.xpath("//td[normalize-space() = 'R5.6.1から']")
 
     second, _ = change(accepted, "work", SOON + timedelta(days=30), work="別の作業")
     assert "令和5年6月1日以降継続" in printed(second)

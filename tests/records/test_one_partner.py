@@ -26,7 +26,6 @@ from registry.records.proposals.accepted_filing import filing_of
 from registry.records.proposals.filing import filing
 from registry.records.proposals.services import settling, steps
 from registry.records.proposals.services.drafting import edit_record
-from registry.records.register.impact import partner_slug
 from registry.records.register.services.amending import correct_record, revise_record
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION, kind_of
 from registry.records.states import Route
@@ -161,8 +160,9 @@ def test_every_later_version_of_another_partner_prints_that_partners_first_day(k
     (renamed,) = accept(draft.proposal)
     renewed = renew(renamed, days[2])
     assert [tells_own_start(sheet) for sheet in (changed, renamed, renewed)] == [True] * 3
-    related = reverse("view_impact", args=[partner_slug(kind), changed.pk], query={"as_of": days[0].isoformat()})
-    assert f"{format_date(SOON)}から" in main_of(person(Role.OFFICE), related)
+    related = reverse("view_partner", args=[changed.partner_id], query={"as_of": days[0], "format": "json"})
+    (row,) = Visitor(person(Role.OFFICE)).client.get(related).json()["rows"]
+    assert row["期間"].startswith(format_date(SOON, "short"))
     typed = {"partner_name": OLD["partner_name"], "partner_change": "another"}
     (returned,) = accept(change(renewed, "partner", days[3], **typed)[0].proposal)
     assert format_date(SOON) not in printed(returned)

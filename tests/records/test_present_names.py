@@ -118,7 +118,7 @@ def test_a_record_is_found_under_every_successor_until_the_succession_is_undone(
     assert f"相手方「{second}」の承継先は、「{NEW}」です" in client.get(record.get_absolute_url()).text
     assert record.get_absolute_url() in client.get(third.get_absolute_url()).text
     later = the_record(made.decided(OUTSOURCING, partner_name=NEW))
-    assert record.get_absolute_url() in client.get(reverse("view_impact", args=["outsourcing-partner", later.pk])).text
+    assert record in client.get(later.partner.get_absolute_url()).context["rows"]
     with refused(ValidationError, "選択できません"):
         successions.succeed_partner(third, successor=contractor, on=DAY, reason=REASON, actor=office)
     with refused(DomainError, "先に「合併・承継の取消し」を行ってください"):

@@ -88,11 +88,9 @@ def test_the_contract_is_asked_for_after_the_acceptance_and_only_where_it_is_emp
     assert own(Role.CLERK, new).get(reverse("record_contract", args=[LINKAGE, linkage.pk])).status_code == 409
 
 
-def test_a_record_links_to_the_impact_list_of_its_own_partner():
+def test_a_record_links_to_the_page_of_its_own_partner():
     office = signed_in(person(Role.OFFICE))
     for kind in (LINKAGE, OUTSOURCING, PROVISION):
         record = the_record(draft(kind, partner_name=f"{kind.short}の相手方"))
-        url = re.search(r'href="(/impact/[a-z-]*partner/\d+/)"', office.get(record.get_absolute_url()).text)[1]
-        page = office.get(url)
-        assert page.context["report"].subject.title == record.partner_name
-        assert f'href="{url}' in page.text  # its PDF
+        url = re.search(r'href="(/partners/[^"]+)"', office.get(record.get_absolute_url()).text)[1]
+        assert office.get(url).context["name"] == record.partner_name

@@ -122,25 +122,6 @@ def test_of_a_department_holds_what_it_took_over_and_what_is_below_it(ward, read
     assert figures(reader, "department", after.pk, FILES_ON) == {"linkages": 1, "files": 1, "recipients": 1}
 
 
-def test_of_a_partner_holds_every_spelling_of_its_name(ward, reader):
-    record = ward["linkage"]
-    decided(LINKAGE, partner_name="株式会社ＮＴＴデータ", activity_name="別の業務")
-    decided(LINKAGE, partner_name="株式会社ほか", activity_name="さらに別の業務")
-    subject = impact.subject(reader, "partner", record.pk, LINKED_ON)
-    assert figures(reader, "partner", record.pk, LINKED_ON) == {"linkages": 2}
-    assert subject.note == "「株式会社ＮＴＴデータ」と記載された記録票を含みます。"
-    (entry, _) = found(reader, "partner", record.pk, LINKED_ON)["linkages"]
-    assert "提供する：氏名、住所／提供を受ける：口座の有無" in {
-        entry.data for entry in found(reader, "partner", record.pk, LINKED_ON)["linkages"]
-    }
-    assert entry.who in {"株式会社NTTデータ", "株式会社ＮＴＴデータ"}
-
-
-def test_records_without_a_partner_have_nothing_in_common(ward, reader):
-    nameless = the_record(draft(LINKAGE, department=ward["schools"], partner_name=""))
-    assert figures(reader, "partner", nameless.pk, LINKED_ON) == {}
-
-
 def test_what_a_person_may_not_read_is_counted_but_neither_named_nor_linked(ward, sign_in, monkeypatch):
     own, other = section("自課"), section("他課")
     activity_draft(own, name="自課の下書き")
@@ -176,7 +157,6 @@ def test_page_takes_a_statement_a_kind_within_twelve_and_no_more_with_more_rows(
         ("activity", ward["providing"].pk),
         ("file", ward["file"].pk),
         ("department", ward["schools"].pk),
-        ("partner", ward["linkage"].pk),
     ]
     urls = [reverse("view_impact", args=[kind, pk]) + "?as_of=R5.4.1" for kind, pk in subjects]
     few = [statements(client, url) for url in urls]
@@ -214,7 +194,7 @@ def test_a_day_that_is_none_is_said_beside_its_box(query, ward, sign_in):
 
 def test_what_is_not_there_or_out_of_sight_is_not_found(ward, sign_in):
     client = sign_in(ward["clerk"])
-    for kind, pk in [("activity", 99999), ("nothing", 1), ("partner", 99999), ("file", 99999)]:
+    for kind, pk in [("activity", 99999), ("nothing", 1), ("file", 99999)]:
         assert client.get(reverse("view_impact", args=[kind, pk])).status_code == 404, (kind, pk)
 
 
@@ -291,7 +271,6 @@ def test_pages_of_business_file_department_and_record_lead_to_it(ward, sign_in):
         reverse("view_activity", args=[ward["using"].pk]): ("activity", ward["using"].pk),
         reverse("view_personalfile", args=[ward["file"].pk]): ("file", ward["file"].pk),
         reverse("view_department", args=[ward["schools"].pk]): ("department", ward["schools"].pk),
-        ward["linkage"].get_absolute_url(): ("partner", ward["linkage"].pk),
     }
     for url, subject in asked.items():
         assert reverse("view_impact", args=subject) in client.get(url).content.decode()
@@ -332,12 +311,8 @@ def test_a_business_without_a_registration_on_that_day_uses_no_file(reader):
     assert figures(reader, "activity", held.pk, FILES_ON) == {"own-files": 1}
 
 
-def test_the_link_says_the_thing_and_a_partner_exchanges(ward, sign_in, reader):
+def test_the_link_says_the_thing(ward, sign_in, reader):
     client = sign_in(reader)
     page = client.get(reverse("view_impact", args=["activity", ward["providing"].pk]), {"as_of": "R4.3.31"})
     record = ward["use"].get_absolute_url()
     assert f'<a href="{record}">1309-14　児童生徒指導上の課題対応に関する業務</a>' in page.content.decode()
-    page = client.get(reverse("view_impact", args=["partner", ward["linkage"].pk]), {"as_of": "R4.6.30"})
-    text = page.content.decode()
-    assert "株式会社NTTデータと授受しているもの</h2>" in text
-    assert f'<a href="{ward["linkage"].get_absolute_url()}">1303-02' in text

@@ -14,6 +14,7 @@ from nerima_core.organization.models import Role, User
 from nerima_core.web.facets.conditions import parameter_names_of
 from nerima_core.web.facets.tallies import Tally
 from nerima_core.web.lists import ListView
+from nerima_core.web.unions import Union
 from registry.records.sheets.kinds import OUTSOURCING
 from tests.client import Client
 from tests.wards import add_samples, standing_ward
@@ -25,6 +26,7 @@ OF_A_ROW = {
     "view_disposal": ("disposal.Disposal", lambda row: [row.pk]),
     "view_spread": ("incidents.Spread", lambda row: [row.incident_id, row.pk]),
     "supervision": ("records.OutsourcingVersion", lambda row: [OUTSOURCING, row.pk]),
+    "view_partner": ("records.Partner", lambda row: [row.pk]),
     "view_survey": ("records.Survey", lambda row: [row.pk]),
     "survey_row_list": ("records.Survey", lambda row: [row.pk]),
 }
@@ -34,6 +36,8 @@ NOT_ASKED = {
     ("dispatch_list", "文書番号"),  # encrypted for a 本人通知
     ("dispatch_list", "備考"),  # quotes those numbers
     ("master_rows", "操作"),  # links
+    ("flow_map", "件数・人数"),  # free text, which has no order
+    ("view_partner", "件数・人数"),
 }
 JUNK = ["x", "1", "-1", "9" * 30, "0001", "9999", "R99.99.99", "R4.4.1以降継続", "%", "'\"\\", "𠮷" * 300, "\0"]
 
@@ -82,17 +86,21 @@ def asking(query, params):
 
 
 def walk(query, name):
-    facet, total = query.facet(name), len(query.rows)
-    values = (
-        query._computed_values(name)
-        if facet.expression is None
-        else dict(query.rows.values_list("pk", facet.expression))
-    )
-    places = {} if query._is_stored else {id(row): place for place, row in enumerate(query.rows)}
+    facet, total, is_union = query.facet(name), query.count({}), isinstance(query.rows, Union)
+    if is_union:
+        values = {key: value for key, (value,) in query._cells([name], None).items()}
+    elif facet.expression is None:
+        values = query._computed_values(name)
+    else:
+        values = dict(query.rows.values_list("pk", facet.expression))
+    places = {} if query._is_stored or is_union else {id(row): place for place, row in enumerate(query.rows)}
     orders = []
     for sort in (name, f"-{name}"):
         rows = asking(query, f"?{urlencode({'sort': sort})}").result()
-        keys = rows.values_list("pk", flat=True) if query._is_stored else [places[id(row)] for row in rows]
+        if is_union:
+            keys = map(query._key_of, rows)
+        else:
+            keys = rows.values_list("pk", flat=True) if query._is_stored else [places[id(row)] for row in rows]
         found = [values[key] for key in keys]
         filled = [one for one in found if one not in (None, "")]
         assert (len(found), found[: len(filled)]) == (total, filled)
@@ -116,10 +124,10 @@ def walk_all(*, with_empty):
         left_out = {(view.url_name, one.label) for one in query.columns if one.name not in query.offered}
         assert left_out <= NOT_ASKED
         assert len({one.name for one in query.columns}) == len(query.columns), url
-        for name in query.offered if with_empty or len(query.rows) else ():
+        for name in query.offered if with_empty or query.count({}) else ():
             print(url, name)
             walk(query, name)
-            walked += bool(len(query.rows))
+            walked += bool(query.count({}))
     return walked
 
 
@@ -143,7 +151,7 @@ def test_so_it_does_with_the_samples_and_no_query_breaks_a_page():
         assert len(page.xpath("//form[@id='picker']//legend")) >= len(asked) - 1, url
         if view.exportable:
             sorted_rows = client.get(url, {"format": "json", "columns": names, "sort": names[-1]}).json()
-            assert (sorted_rows["columns"], sorted_rows["count"]) == (names, len(view.query.rows)), url
+            assert (sorted_rows["columns"], sorted_rows["count"]) == (names, view.query.count({})), url
         for name in names:  # paging nests the expression in a further query
             assert client.get(url, {"sort": name, parameter_names_of(name)[-1]: "0"}).status_code == 200, (url, name)
         for at, junk in enumerate(JUNK if names and view.url_name != "master_rows" else ()):

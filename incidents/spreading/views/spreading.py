@@ -56,7 +56,7 @@ class SpreadListView(ListView):
 
 class OpenSpreadView(IncidentFormView):
     form_class = OpenSpreadForm
-    form_takes = {"incident": "object"}
+    form_takes = {"incident": "object", "user": "user"}
     service = services.open_spread
     creates = True
     heading = "横展開の照会"

@@ -1,30 +1,23 @@
-"""Finds the outsourcings in which a partner is or was a subcontractor (再委託先). Sheets store only its name."""
+"""Finds the outsourcings in which a company was a subcontractor (再委託先)."""
 
 from datetime import date
+from operator import attrgetter
 
-from nerima_core.organization import rules
 from nerima_core.organization.models import User
-from registry.records.models import OutsourcingVersion, Partner
-from registry.records.partners.names import partner_key
-from registry.records.register.current_names import names_of, with_predecessors
+from registry.records.models import OutsourcingVersion
+from registry.records.register.companies import Company, PartnerRole
+from registry.records.register.flows import visible
 from registry.records.register.responsible_departments import with_holders
 from registry.records.sheets.kinds import OUTSOURCING
 
-_COLUMNS = (
-    "outsourcing", "subject", "activity_name", "partner_name", "valid_from", "valid_to",
-)  # fmt: skip
+_COLUMNS = ("outsourcing", "subject", "activity_name", "partner_name", "valid_from", "valid_to")
 
 
-def subcontracted_sheets(partner: Partner, user: User, day: date) -> list[OutsourcingVersion]:
-    """Return, of each contract, the last sheet begun by `day` that names the partner as a subcontractor.
-
-    The partner's predecessors count too. Sheets that `user` may not view are left out.
-    """
-    keys = {partner_key(name) for company in with_predecessors([partner]) for name in names_of(company)}
-    begun = OutsourcingVersion.objects.filter(valid_from__lte=day, is_superseded=False).exclude(subcontracts=[])
-    latest = {}
-    for pk, contract, rows in begun.order_by("valid_from").values_list("pk", "outsourcing", "subcontracts"):
-        if any(partner_key(row["name"]) in keys for row in rows):
-            latest[contract] = pk
-    sheets = with_holders(OutsourcingVersion.objects.filter(pk__in=list(latest.values())).only(*_COLUMNS), day)
-    return list(rules.permitted(sheets, user, OUTSOURCING.view_page).order_by("-valid_from", "pk"))
+def past_subcontracts(company: Company, user: User, day: date) -> list[OutsourcingVersion]:
+    """Return, of each contract, the last sheet that named the company as a subcontractor, if it has ended by `day`."""
+    begun = (one for one in company.mentions if one.role == PartnerRole.SUBCONTRACTOR and one.valid_from <= day)
+    latest = {one.record: one for one in sorted(begun, key=attrgetter("valid_from"))}
+    if not (ended := [one.pk for one in latest.values() if (one.valid_to or date.max) <= day]):
+        return []
+    sheets = visible(OUTSOURCING, user).filter(pk__in=ended).only(*_COLUMNS)
+    return list(with_holders(sheets, day).order_by("-valid_from", "pk"))

@@ -1,5 +1,6 @@
 """A partner's history: its periods on each record, with the certificate of data return that closes a contract."""
 
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from datetime import date
 from itertools import groupby
@@ -36,12 +37,18 @@ class PartnerPeriodRow:
         return day
 
 
-def partner_history_rows(partner: Partner, user: User, day: date) -> list[PartnerPeriodRow]:
-    """Return the periods of the partner and its predecessors on the records that `user` may view, newest first."""
+def partner_history_rows(
+    partner: Partner, user: User, day: date, among: Mapping[str, Collection[int]]
+) -> list[PartnerPeriodRow]:
+    """Return the periods of the partner and its predecessors on the records that `user` may view, newest first.
+
+    `among` has the keys of the records to look at, by the code of their kind.
+    """
     partners = with_predecessors([partner])
     lines = []
-    for kind in PARTNER_KINDS:
+    for kind in (one for one in PARTNER_KINDS if among.get(one.code)):
         accepted = records_with_partners(kind, partners).filter(valid_from__isnull=False, is_superseded=False)
+        accepted = accepted.filter(**{f"{kind.identity}__in": among[kind.code]})
         rows = with_holders(rules.permitted(accepted, user, kind.view_page), day)
         for period in _periods(list(rows.order_by(f"{kind.identity}_id", "valid_from")), kind):
             is_over = (period.latest.valid_to or date.max) <= day
@@ -64,6 +71,8 @@ def _periods(versions: list[Sheet], kind: RecordKind) -> list[CompanyPeriod]:
 
 
 def _mark_missing_certificates(lines: list[PartnerPeriodRow], user: User, day: date) -> None:
+    if not lines:
+        return
     rule = MissingCertificates(OUTSOURCING)
     found = queries.find([(rule, rule.rows(day).filter(pk__in=[line.period.latest.pk for line in lines]))], day, user)
     owing = {misfit.row.pk for misfit in found if misfit.dismissal is None}

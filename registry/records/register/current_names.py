@@ -165,16 +165,11 @@ def with_predecessors(partners: Iterable[Partner]) -> list[Partner]:
     return list(found.values())
 
 
-def related_name_keys(record: Any) -> set[str]:
-    """Return the normalized current and former names of the record's partner and of the partners related to it.
-
-    Partners are related if their chains of successors, as after a merger, end in the same partner. A record without a
-    partner link gets an empty set, unless it names a renamed or related partner. It takes one query.
-    """
-    book = _partner_index([record.partner_id])
-    line = list(with_successors(book.by_pk.get(record.partner_id) or book.find(record.partner_name), book))
-    same = [one for one in book.by_pk.values() if line and line[-1] in with_successors(one, book)]
-    return {partner_key(name) for one in same for name in names_of(one)}
+def related_partners(partner: Partner) -> list[Partner]:
+    """Return the partner and all whose chains of successors, as after a merger, end in the same partner as its own."""
+    book = _partner_index([partner.pk])
+    last = book.last_successor(book.by_pk[partner.pk])
+    return [one for one in book.by_pk.values() if last in with_successors(one, book)]
 
 
 def records_with_partners(kind: RecordKind, partners: Collection[Partner]) -> QuerySet[Any]:

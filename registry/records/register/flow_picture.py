@@ -1,14 +1,13 @@
 """情報の流れの図: where the names and lines of the picture stand, for the SVG of templates/records/_flow_picture.html.
 
 Departments stand at the left; at the right, who gets their information or gives it. Where there are more of them than a
-sheet of A3 has room for, 課 are drawn as their 部 and the rarest partners as one; the table names them all.
+sheet of A3 has room for, 課 are drawn as their 部 and the rarest partners as one; the list names them all.
 All numbers are units of the viewBox.
 """
 
 from collections import Counter
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass, replace
-from datetime import date
 from math import sqrt
 from typing import Any
 
@@ -31,14 +30,14 @@ _LONGEST = 22  # characters of a name that fit beside the lines
 class Side:
     """図の一方: a name, as much of it as fits, the number of its records, and the height at which it stands.
 
-    `narrowing`: the condition of the page that leaves this side alone; empty for the partners that are drawn as one.
+    `url`: the picture of this side alone; empty for the partners that are drawn as one.
     """
 
     name: str
     short: str
     count: int
     y: int
-    narrowing: dict[str, str]
+    url: str
 
 
 @dataclass(frozen=True)
@@ -77,20 +76,29 @@ class Picture:
         return [(code, kind.short) for code, kind in KINDS.items() if code in drawn]
 
 
-def picture(found: Collection[Flow], day: date) -> Picture:
-    """The picture of `found`, the flows of `day`."""
+type Link = Callable[[Mapping[str, str]], str]
+
+
+def picture(found: Collection[Flow], *, side_url: Link, line_url: Link) -> Picture:
+    """Lay out the flows. The two functions turn the list's filters for a name, and for a line, into its URL."""
+
+    def link(side: Department | str) -> str:
+        if isinstance(side, Department):
+            return side_url({"department": str(side.pk)})
+        return "" if side == others else side_url({"partner": side})
+
     is_by_division = len({flow.source for flow in found}) > MOST_SIDES
     shown, others = _without_rare(by_division(found) if is_by_division else found)
     height = HEAD + ROW * max(len({flow.source for flow in shown}), len({flow.target for flow in shown}), 1)
-    left = _column(_counts(shown, "source"), _in_order_of_the_ward, height, others)
-    right = _column(_counts(shown, "target"), _means(shown, left).__getitem__, height, others)
+    left = _column(_counts(shown, "source"), _in_order_of_the_ward, height, link)
+    right = _column(_counts(shown, "target"), _means(shown, left).__getitem__, height, link)
     most = max((flow.count for flow in shown), default=1)
     lines = [
         Line(
             flow,
             _path(left[flow.source].y + _SHIFTS[flow.kind.code], right[flow.target].y + _SHIFTS[flow.kind.code]),
             f"{_THIN + (_THICK - _THIN) * sqrt(flow.count / most) * (place < MOST_STRONG):.1f}",
-            flow.url(day, to_anybody=flow.target == others),
+            line_url(flow.filters_of_source if flow.target == others else flow.filters),
             is_faint=place >= MOST_STRONG,
         )
         for place, flow in enumerate(sorted(shown, key=lambda flow: -flow.count))
@@ -130,19 +138,15 @@ def _means(found: Collection[Flow], left: Mapping[Any, Side]) -> dict[Any, float
     return means
 
 
-def _column(counts: Mapping[Any, int], order: Callable[[Any], Any], height: int, others: str) -> dict[Any, Side]:
+def _column(
+    counts: Mapping[Any, int], order: Callable[[Any], Any], height: int, link: Callable[[Any], str]
+) -> dict[Any, Side]:
     """The sides of a column from top to bottom, spread over the whole height."""
     step = (height - HEAD) / max(1, len(counts))
     return {
-        side: Side(str(side), _short(str(side)), counts[side], round(HEAD + step * (place + 0.5)), _only(side, others))
+        side: Side(str(side), _short(str(side)), counts[side], round(HEAD + step * (place + 0.5)), link(side))
         for place, side in enumerate(sorted(counts, key=order))
     }
-
-
-def _only(side: Department | str, others: str) -> dict[str, str]:
-    if isinstance(side, Department):
-        return {"department": str(side.pk)}
-    return {} if side == others else {"partner": side}
 
 
 def _short(name: str) -> str:

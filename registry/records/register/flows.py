@@ -1,35 +1,34 @@
-"""情報の流れ: between whom personal information goes, by the records in force on a day.
+"""Reads the flows of personal information (情報の流れ): the records of all four kinds, and the two sides of each.
 
-A record belongs to the department that has it on that day.
-Who is outside the ward is called as the register of partners calls them, else as the record prints it.
+A record belongs to the department that has it on the day. A partner is called as the register of partners calls it, or
+else as the record prints it.
 """
 
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from datetime import date
-from urllib.parse import urlencode
 
 from django.db.models import Count, F, Q, QuerySet
 from django.db.models.functions import Coalesce
-from django.urls import reverse
 
-from nerima_core.common.wareki import format_date
-from nerima_core.history.result_cache import ResultCache
-from nerima_core.organization.models import Department, DepartmentKind
-from registry.records.register.responsible_departments import holder_on, provider_on
+from nerima_core.organization import rules
+from nerima_core.organization.models import Department, DepartmentKind, User
+from nerima_core.web.unions import Union
+from registry.records.register.responsible_departments import holder_on, provider_name, provider_on
 from registry.records.review.checks.words import NO_ITEMS
-from registry.records.search import VERSIONS
-from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, RecordKind
+from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
 
+FLOW_KINDS = {kind.code: kind for kind in (OUTSOURCING, LINKAGE, OUT_OF_PURPOSE, PROVISION)}
+KIND_OF_MODEL = {kind.model: kind for kind in FLOW_KINDS.values()}
 NO_NAME = "（相手方の記入なし）"
 
 
 @dataclass(frozen=True)
 class Flow:
-    """情報の流れ: `count` records of one kind between a department of the ward and another side.
+    """The `count` records of one kind between a department and another side, drawn as one line of the picture.
 
-    `target` is a department for 目的外利用, else the name of a partner. `comes` and `goes`: which way the information
-    takes; a linkage may do both.
+    `target` is the using department of an out-of-purpose use (目的外利用), and otherwise a name. `goes` and `comes`
+    tell which way the information travels; in a linkage it may do both.
     """
 
     kind: RecordKind
@@ -41,37 +40,52 @@ class Flow:
 
     @property
     def target_name(self) -> str:
-        """The other side in words."""
         return self.target.full_name if isinstance(self.target, Department) else self.target
 
     @property
     def way(self) -> str:
-        """向き, as an arrow from the department."""
+        """The direction, as an arrow seen from the source."""
         return "⇄" if self.goes and self.comes else "←" if self.comes else "→"
 
     def joined(self, other: Flow) -> Flow:
-        """Both as one, between the two sides of this one."""
+        """Return this flow with the records of `other` added."""
         return replace(
             self, count=self.count + other.count, goes=self.goes or other.goes, comes=self.comes or other.comes
         )
 
-    def url(self, day: date, *, to_anybody: bool = False) -> str:
-        """The list of its records on `day`; `to_anybody`: of all of that kind that leave its source."""
-        sides = {"holder": self.source.pk, "partner": self.target}
-        if to_anybody:
-            sides = {"provider" if self.kind is OUT_OF_PURPOSE else "holder": self.source.pk}
-        elif isinstance(self.target, Department):
-            sides = {"provider": self.source.pk, "holder": self.target.pk}
-        return f"{reverse(self.kind.list_page)}?{urlencode({'as_of': format_date(day, 'short'), **sides})}"
+    @property
+    def filters(self) -> dict[str, str]:
+        """The parameters of the list that leave this flow's records."""
+        if isinstance(self.target, Department):
+            return {"kind": self.kind.code, "provider": str(self.source.pk), "holder": str(self.target.pk)}
+        return {"kind": self.kind.code, "holder": str(self.source.pk), "partner": self.target}
+
+    @property
+    def filters_of_source(self) -> dict[str, str]:
+        """The parameters of the list that leave the source's records of this kind, whatever their other side."""
+        return {"kind": self.kind.code, "department" if self.kind is OUT_OF_PURPOSE else "holder": str(self.source.pk)}
 
 
-_MEMO: ResultCache[list[Flow]] = ResultCache()
+def visible(kind: RecordKind, user: User) -> QuerySet:
+    """Return the versions of a kind that the user may open. There are none while its module is switched off."""
+    rows = kind.model.objects.all()
+    return rules.permitted(rows, user, kind.view_page) if rules.may(user, kind.view_page) else rows.none()
+
+
+def flows_on(user: User, day: date) -> Union:
+    """Return the records of all kinds that are in force on `day` and that the user may open, keyed by kind."""
+    return Union({code: visible(kind, user).as_of(day) for code, kind in FLOW_KINDS.items()})  # type: ignore[attr-defined]
+
+
+def other_side(kind: RecordKind, day: date) -> Coalesce:
+    """Return an expression for the partner's name, or for the providing department's in an out-of-purpose use."""
+    return provider_name(day) if kind is OUT_OF_PURPOSE else Coalesce(F("partner__name"), F("partner_name"))
 
 
 def with_sides(rows: QuerySet, day: date) -> QuerySet:
-    """Records with `holder`: the department that has them on `day`.
+    """Annotate the records with `holder`, the key of the department that has them on `day`.
 
-    A use for another purpose has `provider` too, any other record `other`: the partner's name.
+    An out-of-purpose use also gets `provider`, and any other record `other`, the partner's name.
     """
     rows = rows.annotate(holder=holder_on(day))
     if rows.model is OUT_OF_PURPOSE.model:
@@ -79,48 +93,32 @@ def with_sides(rows: QuerySet, day: date) -> QuerySet:
     return rows.annotate(other=Coalesce(F("partner__name"), F("partner_name")))
 
 
-def flows(day: date, kinds: Iterable[str], text: str = "") -> list[Flow]:
-    """What goes on `day` by the records of `kinds` in which `text` stands: a statement a kind, and two.
-
-    Grouping reads every record in force, so without `text` the result is kept until one of them changes.
-    """
-    codes = tuple(kinds)
-    return _grouped(day, codes, text) if text else list(_MEMO.get((day, codes), lambda: _grouped(day, codes, "")))
-
-
-def _grouped(day: date, kinds: Iterable[str], text: str) -> list[Flow]:
+def grouped(records: Union, day: date) -> list[Flow]:
+    """Group the records by kind and by their two sides, with one query for each kind."""
     departments = Department.objects.select_related("parent").in_bulk()
-    return [flow for code in kinds for flow in _of_kind(KINDS[code], day, text, departments)]
+    parts = records.map(lambda rows: with_sides(rows, day).order_by()).parts
+    return joined(flow for code, rows in parts.items() for flow in _of_kind(FLOW_KINDS[code], rows, departments))
 
 
-def _of_kind(kind: RecordKind, day: date, text: str, departments: Mapping[int, Department]) -> Iterator[Flow]:
-    rows = with_sides(kind.model.objects.as_of(day), day).order_by()
-    if text:
-        rows = rows.filter(VERSIONS[kind.code].matches(text))
+def _of_kind(kind: RecordKind, rows: QuerySet, departments: Mapping[int, Department]) -> Iterator[Flow]:
     if kind is OUT_OF_PURPOSE:
-        for row in rows.exclude(provider=None).values("provider", "holder").annotate(count=Count("pk")):
-            yield Flow(kind, departments[row["provider"]], departments[row["holder"]], row["count"])
+        for row in rows.values("provider", "holder", "providing_department_name").annotate(count=Count("pk")):
+            holder, name = departments[row["holder"]], row["providing_department_name"] or NO_NAME
+            if row["provider"]:
+                yield Flow(kind, departments[row["provider"]], holder, row["count"])
+            else:  # a migrated record may name a provider that is not among the departments
+                yield Flow(kind, holder, name, row["count"], goes=False, comes=True)
         return
-    ways = [Count("pk", filter=~Q(**{f"{name}__in": NO_ITEMS})) for name in ("provided_items", "received_items")]
+    ways = [Count("pk", filter=~Q((f"{name}__in", NO_ITEMS))) for name in ("provided_items", "received_items")]
     counts = dict(zip(("given", "taken"), ways, strict=True)) if kind is LINKAGE else {}
     for row in rows.values("holder", "other").annotate(count=Count("pk"), **counts):
         goes, comes = bool(row.get("given", True)), bool(row.get("taken"))
-        name = row["other"].strip() or NO_NAME
+        name = row["other"] or NO_NAME
         yield Flow(kind, departments[row["holder"]], name, row["count"], goes=goes or not comes, comes=comes)
 
 
-def of_department(found: Iterable[Flow], chosen: Department) -> list[Flow]:
-    """Those in which `chosen`, or a department under it, has a part."""
-    return [flow for flow in found if chosen in {above for side in sides(flow) for above in (side, side.parent)}]
-
-
-def sides(flow: Flow) -> list[Department]:
-    """The departments of the ward that take part in it."""
-    return [flow.source, flow.target] if isinstance(flow.target, Department) else [flow.source]
-
-
 def by_division(found: Iterable[Flow]) -> list[Flow]:
-    """The same, 部 by 部: what goes between the same two is one flow."""
+    """Return the flows with each department replaced by its division (部)."""
     return joined(
         replace(
             flow,
@@ -132,7 +130,7 @@ def by_division(found: Iterable[Flow]) -> list[Flow]:
 
 
 def joined(found: Iterable[Flow]) -> list[Flow]:
-    """One flow for each kind and two sides."""
+    """Merge the flows that have the same kind and the same two sides."""
     together: dict[tuple[str, Department, Department | str], Flow] = {}
     for flow in found:
         key = flow.kind.code, flow.source, flow.target
@@ -141,13 +139,6 @@ def joined(found: Iterable[Flow]) -> list[Flow]:
 
 
 def division(department: Department) -> Department:
-    """部 of a 課; of any other its own."""
+    """Return the division (部) directly above a department, or the department itself if there is none."""
     above = department.parent
     return above if above is not None and above.kind == DepartmentKind.DIVISION else department
-
-
-def offered(found: Collection[Flow]) -> list[Department]:
-    """The departments that take part, each 課 after its 部."""
-    taking_part = {side for flow in found for side in sides(flow)}
-    every = taking_part | {division(one) for one in taking_part}
-    return sorted(every, key=lambda one: (division(one).pk, one.kind != DepartmentKind.DIVISION, one.pk))

@@ -1,4 +1,4 @@
-"""関連記録一覧のうち、四つの記録票; and the partner of a record as a subject."""
+"""関連記録一覧のうち、四つの記録票."""
 
 from collections.abc import Iterable, Sequence
 from datetime import date, timedelta
@@ -6,13 +6,9 @@ from functools import partial
 from typing import Any, cast
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
-from django.urls import reverse
 
 from nerima_core.common.municipality import localize_lazy
-from nerima_core.common.text import search_key
 from nerima_core.common.wareki import format_date
-from nerima_core.organization import rules
-from nerima_core.organization.models import User
 from registry.activities.impact import (
     Entry,
     Group,
@@ -21,13 +17,10 @@ from registry.activities.impact import (
     named,
     place,
     register_source,
-    register_subject,
     shortened,
 )
 from registry.records.models import LinkageVersion, OutOfPurposeUseVersion, RecordVersion
-from registry.records.partners.names import partner_key
 from registry.records.partners.periods import Sheet, handover_of
-from registry.records.register.current_names import related_name_keys
 from registry.records.register.responsible_departments import with_holders
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind, kind_of
 
@@ -50,21 +43,21 @@ LINKAGES = Group(
     "linkages",
     "電算結合",
     "相手方の電子計算機と結合しています。",
-    frozenset({"activity", "department", "file", "partner"}),
+    frozenset({"activity", "department", "file"}),
     40,
 )
 OUTSOURCED = Group(
     "outsourcings",
     "外部委託",
     "委託先が、個人情報を取り扱っています。",
-    frozenset({"activity", "department", "file", "partner"}),
+    frozenset({"activity", "department", "file"}),
     30,
 )
 GIVEN = Group(
     "provisions",
     "外部提供",
     localize_lazy("区の外部に、個人情報を提供しています。"),
-    frozenset({"activity", "department", "file", "partner"}),
+    frozenset({"activity", "department", "file"}),
     31,
 )
 
@@ -78,42 +71,6 @@ def register_impact() -> None:
     for kind, group in zip(_PARTNER_KINDS, (LINKAGES, OUTSOURCED, GIVEN), strict=True):
         entries = _linkage_entries if kind is LINKAGE else partial(_partner_entries, group)
         register_source(Source(group.code, (group,), partial(_with_partner, kind), kind.view_page, entries))
-        register_subject(partner_slug(kind), partial(_partner, kind))
-
-
-def partner_slug(kind: RecordKind) -> str:
-    """What the URL calls the partner of a record of `kind`; its number is the record's."""
-    return "partner" if kind is LINKAGE else f"{kind.code}-partner"
-
-
-def _partner(kind: RecordKind, user: User, pk: int, day: date) -> Subject:
-    """相手方: that of the record `pk`, under every spelling and former name in force on `day`, with those it has
-    succeeded or is succeeded by.
-    """
-    record = rules.find(kind.model.objects.all(), user, kind.view_page, pk=pk)
-    key = search_key(record.partner_name)
-    first, *rest = (one.model.objects.as_of(day).order_by().values_list("partner_name") for one in _PARTNER_KINDS)
-    related = related_name_keys(record)
-    found = {
-        name
-        for (name,) in first.union(*rest).order_by()
-        if key and (search_key(name) == key or partner_key(name) in related)
-    }
-    names = sorted(found | {record.partner_name})
-    others = [name for name in names if name != record.partner_name]
-    note = f"「{'」「'.join(others)}」と記載された記録票を含みます。" if others else ""
-    title = record.partner_name or "相手方の記入がない記録票"
-    return Subject(
-        "partner",
-        record.pk,
-        "相手方",
-        title,
-        record.get_absolute_url(),
-        note,
-        partners=names if key else (),
-        partner_url=reverse("view_partner", args=[record.partner_id]) if record.partner_id else "",
-        url_kind=partner_slug(kind),
-    )
 
 
 def _in_force(kind: RecordKind, day: date) -> QuerySet:
@@ -171,7 +128,6 @@ def _use_entry(use: OutOfPurposeUseVersion, group: Group) -> Entry:
 
 def _with_partner(kind: RecordKind, subject: Subject, day: date) -> QuerySet:
     wanted = Q(activity__in=subject.activities) | kind.model.owned_by(subject.departments)
-    wanted |= Q(partner_name__in=subject.partners)
     rows = _in_force(kind, day).filter(wanted)
     return rows.select_related("activity").order_by("activity__number", "pk")
 

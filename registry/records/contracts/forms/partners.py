@@ -5,9 +5,11 @@ from typing import Any
 from django import forms
 
 from nerima_core.common.forms import ProjectModelForm
+from nerima_core.common.municipality import localize_lazy
 from nerima_core.web.forms import textarea_widget
 from registry.records.contracts.services.partners import IDENTITY
 from registry.records.models import Partner
+from registry.records.models.partners import CONTACT_FIELDS
 
 
 class PartnerForm(ProjectModelForm):
@@ -17,7 +19,7 @@ class PartnerForm(ProjectModelForm):
 
     class Meta:
         model = Partner
-        fields = ["name", "address", "former_names", "certifications", "policies", "note"]
+        fields = ["name", "address", "former_names", "certifications", "policies", *CONTACT_FIELDS, "note"]
         widgets = {"note": textarea_widget(3)}
         error_messages = {
             "name": {
@@ -29,11 +31,14 @@ class PartnerForm(ProjectModelForm):
             "address": "登録済みの住所を変更すると、所管課に通知します。記録票には、「変更の一括反映」で反映します。",
             "certifications": "例：プライバシーマーク",
             "policies": "例：個人情報保護方針、情報セキュリティ方針",
+            "contact_section": localize_lazy("情報公開課と、この相手方の記録票がある課にのみ表示します。"),
         }
 
-    def __init__(self, *args: Any, may_rename: bool, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, may_rename: bool, has_contact: bool, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields["lock"].initial = self.instance.lock
+        for name in () if has_contact else CONTACT_FIELDS:
+            del self.fields[name]
         if not may_rename:
             reserved = IDENTITY if self.instance.pk else ["former_names"]
             for name in reserved:

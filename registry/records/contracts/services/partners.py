@@ -15,11 +15,14 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.locks import lock_and_authorize
+from nerima_core.organization.models import User
 from nerima_core.organization.strike_outs import StrikeOut
 from registry.records.models import Partner
+from registry.records.models.partners import CONTACT_FIELDS
 from registry.records.partners.locks import lock_partner_names
 from registry.records.partners.name_changes import change_details
 from registry.records.proposals.services.notifications import notify_of_partner_address, notify_of_partner_name
+from registry.records.register.companies import may_read_contact
 from registry.records.sheets.kinds.base import partner_spelt_like
 
 FIELDS = ("name", "address", "former_names", "certifications", "policies", "note")
@@ -59,6 +62,11 @@ def edit_partner(partner: Partner, *, values: Mapping[str, Any], lock: int, on: 
     partner.check_lock(lock)
     if any(values[name] != getattr(partner, name) for name in IDENTITY if name in values):
         rules.require_action(actor, "rename_partner")
+    contact = {name: values[name] for name in CONTACT_FIELDS if name in values}
+    if contact and isinstance(actor, User) and not may_read_contact(actor, partner):
+        raise rules.NotPermitted("edit_partner", partner)
+    for name, value in contact.items():
+        setattr(partner, name, value)
     before = partner.name
     former_address = partner.address
     assign(partner, values, on=on)

@@ -1,4 +1,4 @@
-"""相手方の台帳のページ: list, one partner with its records, and its form."""
+"""相手方の台帳のページ: the list and the form."""
 
 from copy import copy
 from datetime import date
@@ -6,25 +6,21 @@ from functools import partial
 from typing import Any
 
 from django.db.models import OuterRef, Q
-from django.http import HttpRequest, HttpResponse
-from django.shortcuts import render
+from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html
 
 from nerima_core.common.expressions import CountOf
-from nerima_core.history import changes
 from nerima_core.organization import rules
 from nerima_core.web.columns import Column, ColumnKind, extra_column, text_list_column
 from nerima_core.web.filters import SearchFilter
 from nerima_core.web.lists import ListView
 from nerima_core.web.service_views import ServiceFormView
 from registry.records.contracts.forms.partners import PartnerForm
-from registry.records.contracts.services import partners, successions
-from registry.records.contracts.subcontractors import subcontracted_sheets
+from registry.records.contracts.services import partners
 from registry.records.models import Partner
 from registry.records.partners.affected_sheets import affected_sheets
-from registry.records.partners.partner_history import partner_history_rows
-from registry.records.proposals.presenting import row_tables
+from registry.records.register.companies import may_read_contact
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION, RecordKind
 
 
@@ -69,39 +65,20 @@ class PartnerListView(ListView):
         ]
 
     def get_empty(self) -> dict[str, str]:
+        if words := self.values.get("q"):
+            return {
+                "title": "該当する相手方はありません",
+                "why": "再委託先や経由先としてのみ記載された事業者は、この台帳にありません。",
+                "url": reverse("flow_map", query={"q": words}),
+                "action": "情報の流れで検索",
+            }
         return {
-            "title": "該当する相手方はありません" if self.values.get("q") else "登録した相手方はありません",
+            "title": "登録した相手方はありません",
             "why": "記録票が受理されると、その相手方がこの台帳に登録されます。",
         }
 
     def get_column_sets(self) -> dict[str, list[str]]:
         return {"記録票の件数を表示": [one.name for one in self.query.columns if one.is_extra]}
-
-
-def view_partner(request: HttpRequest, pk: int) -> HttpResponse:
-    """相手方: its names, certifications and policies, and the records that name it."""
-    partner = rules.find(Partner.objects.select_related("successor"), request.user, "view_partner", pk=pk)
-    today = timezone.localdate()
-    subcontracted = subcontracted_sheets(partner, request.user, today)
-    story = partner_history_rows(partner, request.user, today)
-    as_of_today = copy(partner)
-    as_of_today.former_names = partner.former_names_on(today)
-    context = {
-        "partner": partner,
-        "predecessors": partner.predecessors.all(),
-        "is_renamed": bool(successions.previous_name(partner)),
-        "row_tables": row_tables(as_of_today),
-        "name": partner.name_on(today),
-        "label": partner.label_on(today),
-        "address": partner.address_on(today),
-        "today": today,
-        "current": [line for line in story if not line.is_over],
-        "past": [line for line in story if line.is_over],
-        "subcontracts": [sheet for sheet in subcontracted if sheet.in_force(today)],
-        "past_subcontracts": [sheet for sheet in subcontracted if not sheet.in_force(today)],
-        "entries": changes.entries([partner]),
-    }
-    return render(request, "records/partner.html", context)
 
 
 def affected_context(partner: Partner, day: date) -> dict[str, Any]:
@@ -119,7 +96,7 @@ class CreatePartnerView(ServiceFormView):
     list_page = ("相手方の台帳", "partner_list")
 
     def form_options(self) -> dict[str, Any]:
-        return {"may_rename": rules.may(self.user, "rename_partner")}
+        return {"may_rename": rules.may(self.user, "rename_partner"), "has_contact": False}
 
     def perform(self, form: Any) -> Any:
         return self.call_service(values=form.values())
@@ -134,7 +111,11 @@ class EditPartnerView(ServiceFormView):
     context_object_name = "partner"
 
     def form_options(self) -> dict[str, Any]:
-        return {"instance": copy(self.object), "may_rename": rules.may(self.user, "rename_partner")}
+        return {
+            "instance": copy(self.object),
+            "may_rename": rules.may(self.user, "rename_partner"),
+            "has_contact": may_read_contact(self.user, self.object),
+        }
 
     def page_context(self, form: PartnerForm) -> dict[str, Any]:
         return affected_context(self.object, self.today) if "name" in form.fields else {}

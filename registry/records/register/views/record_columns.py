@@ -53,7 +53,7 @@ def _period(record: Any, began: PartialDate | None = None) -> str:
     return f"{wareki_dense(began or record.period_from)}〜{wareki_dense(record.period_to)}{goes_on}"
 
 
-def _shown_period(record: RecordVersion) -> str:
+def shown_period(record: RecordVersion) -> str:
     """Return a record's period as text for lists, counted from its original start or marked as renewed or amended.
 
     An amendment's own start, such as 「R9.2.15から」, would otherwise read as the start of the contract.
@@ -71,6 +71,14 @@ def _first_day(kind: RecordKind) -> Coalesce:
     began = NullIf("linked_on__start" if kind is LINKAGE else "period_began__start", Value(""))
     of_change = Case(When(replaces__isnull=False, valid_from__isnull=False, then=began), output_field=_DAY)
     return Coalesce(of_change, Cast("valid_from", CharField()), output_field=_DAY)
+
+
+def first_day_of_period(kind: RecordKind) -> Coalesce | Cast:
+    """Return an expression for the day by which 期間 is sorted. Only one of the two start fields is ever filled."""
+    if kind is LINKAGE:
+        return Cast("linked_on__start", _DAY)
+    own = Concat("period_from__start", "continues_from__start")
+    return Coalesce(NullIf("period_began__start", Value("")), own, output_field=_DAY)
 
 
 def _route(record: Any) -> str:
@@ -92,13 +100,9 @@ def _department(label: str, field: str = "department_name") -> Column:
 _NUMBER = Column(
     "業務登録番号", lambda record: record.activity and record.activity.number, "num", expression="activity__number"
 )
-# Sorted by the first day. Only one of the record's two start fields is ever filled.
 _PERIOD = Column(
-    "期間", _shown_period, "num", export_value=lambda record: _period(record, record.period_began),
-    expression=Coalesce(
-        NullIf("period_began__start", Value("")), Concat("period_from__start", "continues_from__start"),
-        output_field=_DAY,
-    ),
+    "期間", shown_period, "num", export_value=lambda record: _period(record, record.period_began),
+    expression=first_day_of_period(OUTSOURCING),
 )  # fmt: skip
 _ROUTE = Column("手続区分", _route, expression="route", export_label="経路")
 COLUMNS = {

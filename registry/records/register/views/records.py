@@ -36,11 +36,11 @@ from registry.records.proposals.late_filings import late_filing
 from registry.records.proposals.presenting import print_changes
 from registry.records.proposals.services.conditions import conditions_on
 from registry.records.proposals.views.base import RecordFormView, records_of
+from registry.records.register.companies import partner_url
 from registry.records.register.current_names import name_changes
 from registry.records.register.entry_sheet import entry_sheet
 from registry.records.register.errata import errata
 from registry.records.register.extensions import extensible_version
-from registry.records.register.impact import partner_slug
 from registry.records.register.record_history import visible_versions
 from registry.records.register.schedule import scheduled_for
 from registry.records.register.services import amending, refreshes
@@ -98,7 +98,7 @@ def view_record(request: HttpRequest, kind: RecordKind, pk: int) -> HttpResponse
         "entry": entry_sheet(record, history.numbered, marks_change=marks, confirm_url=confirm_url),
         "marks": marks,
         "pair": tabs_of(record, asked.day) if vars(record)["is_paired"] else [],
-        "partner_slug": partner_slug(kind),
+        "partner_url": partner_url(record),
         "scheduled": scheduled_for(record, cast(list[RecordVersion], history.versions), today),
         "misfits": found,
         "changed_facts": changed[0].fact if changed else [],

@@ -7,6 +7,7 @@ question, or `custom_N` for a custom field. An unknown answer is "" or [].
 from collections.abc import Mapping
 
 from django.core.exceptions import ValidationError
+from django.db.models import Q
 
 from registry.activities.custom_fields import values as custom_values
 from registry.records.interview import answer_columns, stored_answers
@@ -64,7 +65,7 @@ def is_printed(question: Question, record: RecordVersion) -> bool:
     target = question.target(record)
     if not target or {*question.written_on(record)}.isdisjoint(_lines(record, target)):
         return False
-    changes = type(record).objects.filter(replaces=record.pk, ends_on=None).exclude(status=Status.WITHDRAWN)
+    changes = type(record).objects.filter(Q(replaces=record.pk, ends_on=None) & ~Q(status=Status.WITHDRAWN))
     return bool(cell_of(record, target) or record.is_change or (record.pk and changes.exists()))
 
 

@@ -63,7 +63,7 @@ def _save_with_later_versions(record: RecordVersion, changed: Answers, before: A
     late_answers.set_answers(record, changed)
     record.store_as(write.actor, action=write.action, reason=write.reason)
     is_later = Q(valid_from__gt=timezone.localdate()) | Q(valid_from=None, status__in=UNDECIDED, ends_on=None)
-    later = type(record).objects.select_for_update().filter(is_later, replaces=record).first()
+    later = type(record).objects.select_for_update().filter(is_later & Q(replaces=record)).first()
     if later is not None and later.valid_from is not None:
         if taken := _answers_to_take(later, _for_partner_of(later, record, changed), before):
             later.lock += 1

@@ -158,11 +158,6 @@ def wants_json(request: HttpRequest) -> bool:
     return request.GET.get("format") == "json"
 
 
-def wants_pdf(request: HttpRequest) -> bool:
-    """Return whether the request asks for a PDF, which has only the columns that the page shows."""
-    return requested_format(request) == PDF
-
-
 def json_error_response(errors: Sequence[str]) -> HttpResponse:
     """Return a 400 JSON response with `errors`, so that a client does not mistake other rows for those it requested."""
     return _json({"errors": errors}, status=400)

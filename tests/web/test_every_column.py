@@ -38,6 +38,9 @@ NOT_ASKED = {
     ("master_rows", "操作"),  # links
     ("flow_map", "件数・人数"),  # free text, which has no order
     ("view_partner", "件数・人数"),
+    ("register_changes", "項目"),  # these three compare two versions, which the database cannot do
+    ("register_changes", "変更前"),
+    ("register_changes", "変更後"),
 }
 JUNK = ["x", "1", "-1", "9" * 30, "0001", "9999", "R99.99.99", "R4.4.1以降継続", "%", "'\"\\", "𠮷" * 300, "\0"]
 

@@ -44,6 +44,7 @@ class Panels:
     meeting: Meeting | None = None
     figures: tuple[Figure, ...] = ()
     offers_flows: bool = False
+    offers_changes: bool = False
     report_year: int | None = None
     searches_history: bool = False
     trail_check: TrailCheck | None = None
@@ -59,6 +60,7 @@ def panels_of(user: User, today: date, trail: dict[int, object]) -> Panels:
         totals = _TOTALS.get(today, partial(_totals, today), trail)
         panels.figures = tuple(Figure(_LABELS[page], totals[page]) for page in _LABELS if rules.may(user, page))
         panels.offers_flows = rules.may(user, "flow_map")
+        panels.offers_changes = rules.may(user, "register_changes")
         panels.report_year = year - 1 if rules.may(user, "annual_report") else None
     if rules.may(user, "change_list"):
         panels.searches_history = True

@@ -63,6 +63,7 @@ EXCEPTIONS = {
     "it reads an uploaded file, which never changes": "check_import confirm_import confirm_minutes_import",
     "it publishes issued reports, which never change": "publish_reports",
     "it dates the sending of one stored packet, which never changes": "record_distribution",
+    "it drafts a paper, which the secretariat reads before it is final": "report_register_changes",
     "it installs the defaults": "starting_choices seed_sheet_layout",
     "it concerns a password, a second factor or the user's own notifications": """
         issue_first_passwords mfa_activate_totp mfa_generate_recovery_codes mfa_add_webauthn read_notice

@@ -9,7 +9,9 @@ from playwright.sync_api import expect
 from incidents.models import IncidentKind
 from nerima_core.common import fiscal_year
 from nerima_core.organization.models import Department
+from nerima_core.web.linked_counts import DONE
 from registry.file_register.models import PersonalFileVersion, PublicEntry
+from registry.records.contracts.inspection_status import state_in_year
 from registry.records.contracts.inspections import next_inspections
 from registry.records.models import OutsourcingVersion
 from registry.records.sheets.kinds import OUTSOURCING
@@ -59,9 +61,10 @@ def test_the_four_questions(ward):
         )
 
     records = OutsourcingVersion.objects.as_of(today)
-    never = [one for one in next_inspections(records.filter(sensitive_data="yes"), today) if one.last_on is None]
-    page = ask(ward, "外部委託", {"要配慮個人情報": "あり", "実地検査": "未実施"}, tally="部")
-    expect(page.locator(".tally tr.is-total td").first).to_have_text(str(len(never)))
+    inspections = next_inspections(records.filter(sensitive_data="yes"), today)
+    undone = [inspection for inspection in inspections if state_in_year(inspection, today) != DONE]
+    page = ask(ward, "外部委託", {"要配慮個人情報": "あり", "年度内の実地検査": "未実施"}, tally="部")
+    expect(page.locator(".tally tr.is-total td").first).to_have_text(str(len(undone)))
     page.locator(".cond a").first.click()
     expect(page.locator("#picker [open] summary")).to_be_focused()
     assert access.findings_of_a_new_state(page, with_tree=True) == []

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, Protocol
 
 from django.core.paginator import Paginator
 from django.db.models import QuerySet
@@ -11,6 +11,17 @@ from django.http import HttpRequest
 from nerima_core.common.views import query_string_with
 
 PER_PAGE = 50
+
+
+class Sliceable(Protocol):
+    """Rows that count and slice themselves, as a `web.unions.Union` does."""
+
+    def count(self) -> int: ...
+
+    def __getitem__(self, span: slice, /) -> list[Any]: ...
+
+
+type Rows = QuerySet | list[Any] | Sliceable
 
 
 @dataclass(frozen=True)
@@ -25,7 +36,7 @@ class ListPage:
 
 def page_of(
     request: HttpRequest,
-    rows: QuerySet | list[Any],
+    rows: Rows,
     per_page: int = PER_PAGE,
     *,
     total: int | None = None,
@@ -37,7 +48,8 @@ def page_of(
     `shown` is a QuerySet in the same order as `rows` but without its filters; the page's rows are fetched from it by
     key.
     """
-    total = Paginator(rows, per_page).count if total is None else total
+    if total is None:
+        total = Paginator(rows, per_page).count  # type: ignore[arg-type]  # it calls count() if there is one
     paginator = Paginator(range(total), per_page)  # of numbers, because a Paginator slices what it is given
     page = paginator.get_page(request.GET.get("page"))
     if not total:
@@ -55,7 +67,7 @@ def page_of(
     )
 
 
-def _slice_rows(rows: QuerySet | list[Any], shown: QuerySet | None, start: int, end: int, total: int) -> list[Any]:
+def _slice_rows(rows: Rows, shown: QuerySet | None, start: int, end: int, total: int) -> list[Any]:
     """Return `rows[start:end]`, scanning a QuerySet from its nearer end so that the last page is as cheap as the first.
 
     OFFSET makes the database compute every skipped row, so only the keys are sliced. The rows are then fetched by key,

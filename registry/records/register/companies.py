@@ -18,7 +18,7 @@ from nerima_core.history.result_cache import ResultCache
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from nerima_core.web.unions import Union
-from registry.records.models import Partner, RecordVersion
+from registry.records.models import OutsourcingVersion, Partner, RecordVersion
 from registry.records.partners.names import partner_key
 from registry.records.partners.periods import PARTNER_KINDS
 from registry.records.register.current_names import names_of, related_partners
@@ -164,7 +164,7 @@ def _is_certified(day: date) -> Exists:
 
     It is entered on the contractor's last version, which is a later one if a subcontractor left before the end.
     """
-    later = OUTSOURCING.model.objects.filter(
+    later = OutsourcingVersion.objects.filter(
         outsourcing=OuterRef("outsourcing"),
         partner_turn=OuterRef("partner_turn"),
         valid_from__gte=OuterRef("valid_from"),

@@ -37,6 +37,7 @@ class SheetRow(NamedTuple):
     record: RecordVersion
     kind: RecordKind
     other_party: str
+    next_start: date
     fields: list[forms.BoundField]
 
 
@@ -65,7 +66,8 @@ class SheetRows:
     def __iter__(self) -> Iterator[SheetRow]:
         for number, record in self.records.items():
             fields = [self.form[field_key(name, record)] for name in _NAMES]
-            yield SheetRow(number, record, kind_of(record), yearly_sheets.other_party(record), fields)
+            first, _ = yearly_sheets.next_period(record)
+            yield SheetRow(number, record, kind_of(record), yearly_sheets.other_party(record), first, fields)
 
     def marks(self) -> dict[RecordVersion, SheetInput]:
         given = self.form.cleaned_data

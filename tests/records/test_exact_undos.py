@@ -103,6 +103,7 @@ def test_a_new_name_is_accepted_again_after_its_acceptance_was_undone():
     assert register() == [(NEW_NAME, NEW_ADDRESS)]
 
 
+@pytest.mark.sweep
 def test_a_new_name_is_filed_anew_after_its_acceptance_was_undone():
     record = running(**OLD)
     typed = {"partner_name": NEW_NAME, "partner_address": NEW_ADDRESS}
@@ -124,6 +125,7 @@ def test_an_undone_acceptance_takes_back_a_first_address(name):
     ]
 
 
+@pytest.mark.sweep
 def test_an_undone_acceptance_leaves_a_later_renaming():
     change = accept_new_details(running(**OLD), partner_name=NEW_NAME)
     partner = Partner.objects.get()
@@ -177,6 +179,7 @@ def test_an_undone_renaming_leaves_the_sheets_too_and_a_new_address_stays(addres
     assert (printed_partner(), register(), queries.waiting(TODAY)) == ([(OLD_NAME, address)], [(OLD_NAME, address)], {})
 
 
+@pytest.mark.sweep
 def test_the_update_to_a_new_address_still_waits_after_the_renaming_beside_it_was_undone():
     office, partner = person(Role.OFFICE), running(**OLD).partner
     partner = edit_partner(partner, values={"name": NEW_NAME, "address": NEW_ADDRESS}, lock=0, on=TODAY, actor=office)

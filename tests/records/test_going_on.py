@@ -56,7 +56,15 @@ def offered_at_home(record):
     return [url for _, choices in record_choices(clerk) for url, _ in choices]
 
 
-@pytest.mark.parametrize(("code", "last_day"), [*((code, OVER) for code in KINDS), ("linkage", SOON)], ids=str)
+@pytest.mark.parametrize(
+    ("code", "last_day"),
+    [
+        ("out-of-purpose", OVER),
+        ("linkage", SOON),
+        *(pytest.param(code, OVER, marks=pytest.mark.sweep) for code in KINDS if code != "out-of-purpose"),
+    ],
+    ids=str,
+)
 def test_each_kind_is_extended_from_its_page_and_after_its_end_only_if_it_never_stopped(code, last_day):
     kind = KINDS[code]
     record = until(kind, last_day)

@@ -460,7 +460,7 @@ def test_an_activity_ends_with_its_sheets_in_one_filing_and_goes_on_with_them(wa
     rows, clerk = [ward.version, ward.file, contract, linkage], Visitor(ward.clerk)
     page = press(clerk, clerk.open(timeline_of(ward.version).url(ward.version)), "終了する")
     pages = [page]
-    send(clerk, page, on=format_date(APRIL), reason=WHY)
+    send(clerk, page, on=format_date(APRIL), reason=WHY, keeps_files="False")
     for user, code in [(ward.head, "activities_to_approve"), (ward.office, "to_register")]:
         visitor, page = take_task(user, code)
         pages.append(page)

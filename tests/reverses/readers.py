@@ -31,7 +31,8 @@ def readers(people, today):
 
 def printed_sheets(model, today):
     sheet = sheets.get(SHEET_CODES[model])
-    versions = list(model.objects.exclude(status="withdrawn").order_by("pk"))
+    rows = model.objects.exclude(status="withdrawn").order_by("pk")
+    versions = list(rows.with_first_registered_on() if model is ActivityVersion else rows)
     if sheet.complete:
         sheet.complete(versions, today)
     return {

@@ -24,7 +24,11 @@ DAY = date(2022, 6, 30)
 
 
 def build():
-    contract = decided(OUTSOURCING, department=section("税務課"), subcontracts=[{"name": "見本倉庫", "work": "保管"}])
+    contract = decided(
+        OUTSOURCING,
+        department=section("税務課"),
+        subcontracts=[{"name": "見本倉庫", "work": "保管", "permitted_on": "R4.1.20"}],
+    )
     answers = {"cloud": ["yes"], "storage": ["domestic"]}
     the_record(contract).store_as(SYSTEM, action="load_demo", sensitive_data="yes", answers=answers)
     decided(LINKAGE, partner_name="ＡＢＣ＆Ｄ株式会社", provided_items="氏名", received_items="口座番号")

@@ -37,14 +37,17 @@ def filed(kind, department, **values):
 
 
 def build():
-    behind = [{"name": "見本クラウド㈱", "work": "保管"}, {"name": "見本倉庫", "work": "配送"}]
-    final = [{"role": "final", "name": CLOUD}]
+    behind = [
+        {"name": "見本クラウド㈱", "work": "保管", "permitted_on": "R4.1.20"},
+        {"name": "見本倉庫", "work": "配送", "permitted_on": "R4.1.20"},
+    ]
+    final = [{"role": "final", "name": CLOUD, "note": ""}]
     return {
         "own": filed(
             OUTSOURCING, "健康課", subject="健診", partner_name=CLOUD, volume="約7,777人", sensitive_data="yes"
         ),
         "sub": filed(OUTSOURCING, "予防課", subject="接種", partner_name="見本データ株式会社", subcontracts=behind),
-        "via": filed(LINKAGE, "母子課", onward_partners=[{"role": "via", "name": f"見本回線、{CLOUD}"}]),
+        "via": filed(LINKAGE, "母子課", onward_partners=[{"role": "via", "name": f"見本回線、{CLOUD}", "note": ""}]),
         "final": filed(PROVISION, "母子課", onward_partners=final, **FOR_COUNCIL),
         "ended": filed(OUTSOURCING, "収納課", subject="振替", partner_name=CLOUD, **ENDED),
         "other": filed(OUTSOURCING, "税務課", subject="印刷", partner_name="見本印刷株式会社"),
@@ -147,7 +150,11 @@ def test_neither_this_page_nor_the_flows_take_more_queries_with_more_rows(record
     asked = [(url, query) for url in urls for query in ({}, {"export": "xlsx"}, {"view": "picture"})]
     few = [count(*one) for one in asked]
     filed(
-        OUTSOURCING, "介護課", subject="認定", partner_name=CLOUD, subcontracts=[{"name": "見本倉庫", "work": "配送"}]
+        OUTSOURCING,
+        "介護課",
+        subject="認定",
+        partner_name=CLOUD,
+        subcontracts=[{"name": "見本倉庫", "work": "配送", "permitted_on": "R4.1.20"}],
     )
-    filed(LINKAGE, "学務課", partner_name="見本回線", onward_partners=[{"role": "via", "name": CLOUD}])
+    filed(LINKAGE, "学務課", partner_name="見本回線", onward_partners=[{"role": "via", "name": CLOUD, "note": ""}])
     assert [count(*one) for one in asked] == few

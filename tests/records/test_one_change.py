@@ -122,7 +122,8 @@ def test_one_more_item_leaves_the_period_and_folds_the_earlier_findings():
     record = running(items="氏名、年齢")
     draft, sheet = change(record, "items", items="氏名、電話番号", **CATEGORIES)
     assert "令和5年6月1日以降継続" in cell(sheet, "period_from")
-    assert [finding.name for finding in sheet.response.context["filing"].findings] == []
+    # The change answers 含む, and does not yet say how those items are handled.
+    assert [finding.name for finding in sheet.response.context["filing"].findings] == ["配慮を要する項目"]
     assert sheet.root.xpath("//details[@id='earlier-findings'][not(@open)]//li")
     (accepted,) = accept(draft.proposal)
     assert (accepted.valid_from, "当初" in printed(accepted)) == (SOON, False)
@@ -154,6 +155,8 @@ def test_an_added_item_that_the_activity_lacks_is_a_finding():
     record = running(items="氏名、年齢", activity_number="9004-07", activity_name=activity.name)
     draft, sheet = change(record, "items", items="1氏名、2年齢、3電話番号、4口座番号の下4桁、5親族", **CATEGORIES)
     assert "変更で追加した「口座番号の下4桁」が、" in words_of(sheet.root.xpath("//*[@data-foreseen]")[0])
+    assert "他の登録との整合" in [finding.name for finding in sheet.response.context["filing"].findings]
+    assert "指摘なし" not in sheet.response.text
     (widened,) = accept(draft.proposal)
     later, sheet = change(widened, "work", SOON + timedelta(days=7), work="別の作業")
     assert "変更で追加した" not in sheet.response.text

@@ -18,6 +18,7 @@ from tests.records.machine import answers
 from tests.records.machine.goals import KINDS_OF_STEP, Tally, ended
 from tests.records.machine.steps import STEPS
 from tests.records.machine.walk import TRIES, Walk
+from tests.records.machine.ward import TODAY
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("layouts")]
 
@@ -58,9 +59,24 @@ class AnsweredWalk(Walk):
                 return
             self.resting.clear()
 
+    def transfer_with_records(self):
+        """Transfer, as of today, an activity whose record then changes hands without a version of its own."""
+        ward = self.ward
+        step = STEPS["transfer_activity"]
+
+        def has_running_record(rows, version):
+            records = [record for record in rows.outsourcings if record.activity_id == version.activity_id]
+            return any(record.in_force(rows.today) and record.valid_from < rows.today for record in records)
+
+        ward.wishes = [TODAY]
+        assert self.take(step, *self.choose(step, has_running_record))
+        ward.wishes = []
+        self.let_days_pass()
+
     def take_courses(self, steps_between, *, asks_after_each):
         ward = self.ward
         kinds = [STEPS[name] for name in KINDS_OF_STEP]
+        self.transfer_with_records()
         for course in ward.random.sample(COURSES, len(COURSES)):
             self.take_course(course)
             for _ in range(steps_between):
@@ -72,7 +88,7 @@ class AnsweredWalk(Walk):
     def ask(self, user, *, sees_whole_entries=True):
         """Check one random day and two periods as this user, and return the kinds of change that they see.
 
-        The counts cannot balance for a user who may open only some versions of an entry.
+        The counts cannot balance for a user who may open only some versions, and a register's own list shows all.
         """
         ward = self.ward
         reader = answers.Reader(user)
@@ -88,10 +104,11 @@ class AnsweredWalk(Walk):
         period = {"from": whole[0].isoformat(), "to": whole[1].isoformat(), "event": "all"}
         answers.a_cross_table_adds_up_to_its_list(reader, "register_changes", "台帳", "区分", **period)
         if sees_whole_entries:
+            answers.the_flows_are_the_rows_of_the_four_lists(reader, day)
             for first, last in (whole, sorted([near_an_event(), near_an_event()])):
                 answers.the_changes_lead_from_the_opening_count_to_the_closing_one(reader, first, last)
         changes = answers.no_change_is_of_an_entry_that_the_reader_may_not_open(reader, *whole)
-        answers.the_flows_are_the_rows_of_the_four_lists(reader, day)
+        answers.the_flows_are_the_records_that_the_reader_may_open(reader, day)
         answers.a_cross_table_adds_up_to_its_list(reader, "flow_map", "種類", "所管課名", as_of=day.isoformat())
         return Counter(change.event for change in changes)
 

@@ -50,6 +50,10 @@ def the_flows_are_the_rows_of_the_four_lists(reader, day):
         (kind.model, row.pk) for kind in KINDS.values() for row in reader.view(kind.list_page, as_of=as_of).listed
     )
     assert flows == listed, day
+
+
+def the_flows_are_the_records_that_the_reader_may_open(reader, day):
+    flows = Counter((type(row), row.pk) for row in reader.view("flow_map", as_of=format_date(day, "short")).listed)
     registers = [register for register in REGISTERS if register.code in KINDS]
     assert flows == Counter((type(row), row.pk) for one in registers for row in reader.may_open(one).as_of(day)), day
 

@@ -33,7 +33,7 @@ NUMBERS = ["0701-02"]
 RECORD = Fields(
     shown="activity_number department_name activity_name purpose council_date consultation_number responsible",
     left_out={
-        NO_BOX: "sensitive_data number_data ground_documents reported_on end_reason custom_values",
+        NO_BOX: "sensitive_data number_data ground_documents distinction reported_on end_reason custom_values",
         TYPED_NAME: "activity transferred_to",
     },
     steers={

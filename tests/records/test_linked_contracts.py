@@ -484,3 +484,16 @@ def test_a_changed_line_that_release_1_0_0_left_with_the_head_is_finished_with_i
     to_another_partner(ward, question_url(following(ward.contract), cell="partner"), "保存")
     sheets = accept(following(ward.contract).proposal)
     assert [(sheet.partner_name, sheet.valid_from, sheet.last_day) for sheet in sheets] == [(NEW, NEXT, YEAR_END)] * 2
+
+
+def test_a_contract_moves_to_a_company_with_which_its_activity_has_another_link():
+    ward = filed()
+    other = {"activity_name": ward.activity.name, "activity_number": "9004-06", "partner_name": NEW}
+    made.decided(LINKAGE, department=ward.own, **other)
+    open_change(ward)
+    to_another_partner(ward, question_url(following(ward.contract), cell="partner"), "保存")
+    page = press(ward.visitor, ward.visitor.open(TABLE), "承認依頼")
+    head = Visitor(ward.head)
+    press(head, head.open(page.url), "承認")
+    settling.accept_proposal(following(ward.contract).proposal, actor=ward.office)
+    assert [link.partner_name for link in LinkageVersion.objects.as_of(NEXT)] == [NEW, NEW]

@@ -32,7 +32,7 @@ OWN = {
         purpose volume continuing_clause end_reason linkage_form provided_items received_items kinds_other ground_law
         ground_reason use_forms_other confirmation_note consent_end_reason subject work items media protection
         contract_number contract_method demanded_measures foreign_country foreign_information
-        onward_partners subcontracts flow_steps ground_documents system_name
+        onward_partners subcontracts flow_steps ground_documents distinction system_name
     """,
 }
 

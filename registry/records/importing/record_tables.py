@@ -166,6 +166,7 @@ def _field_columns(kind: RecordKind, *names: str) -> list[Column]:
 def _trailing_columns(kind: RecordKind) -> list[Column]:
     return [
         field_column(kind.model, "ground_documents"),
+        field_column(kind.model, "distinction"),
         field_column(kind.model, "responsible", "", "管理責任者", "責任者"),
         field_column(
             kind.model, "council_date", "審議会年月日", "審議会開催日", "審議会承認日", "審議年月日", "答申日"

@@ -49,11 +49,13 @@ def _duplicate_links(record: RecordVersion, user: User) -> dict[str, str]:
         return {}
     kind = kind_of(record)
     # Ignore an outsourcing's subject (件名): two clerks seldom give one contract the same title.
-    pair = same_partner(record) if kind is OUTSOURCING else kind.same_pair(record)
-    if pair is None:
+    exact_pair = kind.same_pair(record)
+    pair = same_partner(record) if kind is OUTSOURCING else exact_pair
+    if pair is None or exact_pair is None:
         return {}
     first_day = kind.period(record)[0] or timezone.localdate()
     lasts = Q(valid_from__isnull=False, is_superseded=False) & ~Q(valid_to__lte=first_day)
+    lasts &= ~exact_pair  # the draft's checks name those, and ask how it differs
     is_under_way = Q(valid_from=None, replaces=None, status__in=UNDECIDED)
     others = kind.model.objects.filter(pair, lasts | is_under_way).exclude(proposal=record.proposal_id)
     others = rules.permitted(others, user, kind.view_page).select_related("proposal").order_by("-pk")

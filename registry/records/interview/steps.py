@@ -35,6 +35,7 @@ _CONDITIONS: dict[str, Callable[[RecordVersion], bool]] = {
     "fixed_term": may_be_repeated,
     "open_term": lambda record: not (getattr(record, "period_to", None) or getattr(record, "contract_to", None)),
     "ordinance": lambda record: not is_judged_by_act(record) or bool(getattr(record, "criterion_type", None)),
+    "second_record": lambda record: bool(record.distinction),  # a finding links to the empty field
     "sensitive": lambda record: record.sensitive_data == "yes",
     "undecided": lambda record: bool(found_by("K12", record)),
 }

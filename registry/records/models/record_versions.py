@@ -75,6 +75,8 @@ class RecordVersion(DepartmentScoped, VersionModel, HasPage):
     sensitive_data = models.CharField("要配慮個人情報", max_length=12, choices=SensitiveData, blank=True)
     number_data = models.CharField("特定個人情報", max_length=12, choices=NumberData, blank=True)
     ground_documents = RowsField("根拠文書", GROUND_DOCUMENTS)
+    # Why this is no duplicate of another record with the same activity and the same other party.
+    distinction = models.CharField("既存の記録票との違い", max_length=200, blank=True, default="")
     # The interview's choices; read them through `Question.answer`. Their sentences stand in the sheet's fields.
     answers = AnswersField("選択式の回答", default=dict, blank=True, editable=False)
     # What the sheet goes on printing for a question that was answered after its acceptance.

@@ -42,6 +42,7 @@ BUSINESS = (
 FLOW_STEPS = SheetField("flow_steps", Owner.COUNTERPART, cell="", question="flow")
 SYSTEM_NAME = SheetField("system_name", Owner.COUNTERPART, cell="", question="system")
 GROUND_DOCUMENTS = SheetField("ground_documents", Owner.PLAN, cell="", question="documents")
+DISTINCTION = SheetField("distinction", Owner.COMPANY, cell="", question="distinction")
 APPLIED_ON = SheetField("applied_on", Owner.PLAN, cell="", question="criterion")
 RESPONSIBLE = SheetField("responsible", Owner.PLAN, cell="responsible", question="business", is_folded=True)
 

@@ -2,6 +2,8 @@
 
 from datetime import date
 
+from django.utils.text import Truncator
+
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 
@@ -52,8 +54,10 @@ class NotInForce(DomainError):
 class SamePairInForce(DomainError):
     """同じ内容の記録: the same business with the same other side has a record in force at the same time."""
 
-    def __init__(self, other: object, since: date) -> None:
+    def __init__(self, purpose: str, since: date) -> None:
+        named = f"目的「{Truncator(' '.join(purpose.split())).chars(40)}」、" if purpose.strip() else ""
         super().__init__(
-            f"業務と相手方が同じ記録票「{other}」（{format_date(since)}から）が、同じ時期に有効です。"
-            "新規に起案せず、その記録票の変更を起案してください。"
+            f"業務と相手方が同じ記録票（{named}{format_date(since)}から）が、同じ時期に有効です。"
+            "別のものであれば、「既存の記録票との違い」を入力してください。"
+            "同じものであれば、その記録票の変更を起案してください。"
         )

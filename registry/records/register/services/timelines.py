@@ -149,8 +149,13 @@ class RecordTimeline(Timeline):
         nearby = Q(activity__in=activities) | self.model.owned_by([sheet.proposal.department_id for sheet in new])
         accepted = self.model.objects.filter(nearby, valid_from__isnull=False, is_superseded=False)
         for entry in accepted.defer(*self.kind.long_texts).order_by("valid_from"):
-            if any(self._repeats(sheet, entry) for sheet in new):
+            if any(self._repeats(sheet, entry) and not self._is_asked_about(sheet, entry) for sheet in new):
                 yield entry
+
+    def _is_asked_about(self, sheet: Version, entry: Version) -> bool:
+        """Return whether the draft's own checks make its author explain how it differs from the accepted `entry`."""
+        pair = self.kind.same_pair(sheet) if sheet.status == Status.DRAFT else None
+        return pair is not None and self.model.objects.filter(pair, pk=entry.pk).exists()
 
     def _repeats(self, sheet: Version, entry: Version) -> bool:
         first, end = self.kind.period(sheet)

@@ -31,6 +31,7 @@ from registry.records.proposals.services.errors import (
     SamePairInForce,
 )
 from registry.records.proposals.services.notifications import notify
+from registry.records.register.same_parties import known_to_differ
 from registry.records.register.services.providers import notifies_provider
 from registry.records.sheets.kinds import kind_of
 from registry.records.states import Status
@@ -259,6 +260,8 @@ def require_only_one(record: RecordVersion, start: date, end: date | None) -> No
 
 def require_none_of(pair: Q, record: RecordVersion, start: date, end: date | None) -> None:
     """`require_only_one` for a caller who has the record's `same_pair` already."""
+    if record.distinction:
+        return
     kind = kind_of(record)
     same_record = {kind.identity: getattr(record, f"{kind.identity}_id")}
     meanwhile = Q(valid_from__isnull=False, is_superseded=False) & (Q(valid_to__isnull=True) | Q(valid_to__gt=start))
@@ -267,6 +270,7 @@ def require_none_of(pair: Q, record: RecordVersion, start: date, end: date | Non
     others = kind.model.objects.filter(pair, meanwhile).exclude(**same_record).order_by("valid_from")
     if not others.exists():
         return
+    others = others.exclude(known_to_differ(record))
     migrated = kind.model.objects.filter(status=Status.MIGRATED)
     if migrated.filter(**same_record).exists():
         # Records that stood side by side in the former register may go on doing so.
@@ -276,7 +280,7 @@ def require_none_of(pair: Q, record: RecordVersion, start: date, end: date | Non
         later = migrated.filter(pk__gt=first.pk)
         others = others.exclude(**{f"{kind.identity}__in": later.values(kind.identity)})
     if (other := others.first()) is not None:
-        raise SamePairInForce(other, other.valid_from)
+        raise SamePairInForce(other.purpose, other.valid_from)
 
 
 def require_later(start: date, previous: RecordVersion, today: date | None = None) -> None:

@@ -7,13 +7,14 @@ from registry.records.sheets.kinds import kind_of
 
 # The services report errors as sentences. The first entry whose pattern matches, and whose field the record has, wins.
 _SUBJECTS = (
+    ("業務と相手方が同じ", "distinction"),
     ("要配慮個人情報は", "sensitive_data"),
     ("特定個人情報は「", "number_data"),
     ("契約期間", "contract_to"),
     ("再委託", "subcontracts"),
     ("経由する外部委託", "over_outsourcing"),
     ("根拠文書", "ground_documents"),
-    ("相手方が未定|相手方が複数|業務と相手方が同じ", "partner_name"),
+    ("相手方が未定|相手方が複数", "partner_name"),
     ("外国", "foreign_country"),
     ("形態の", "use_forms"),
     ("種別の", "kinds"),

@@ -13,6 +13,7 @@ from registry.filing.timeline import timeline_of
 from registry.records.models import CriterionScope, Ground, OutOfPurposeUseVersion, RecordVersion
 from registry.records.models.grounds import CURRENT_GROUNDS, NumberData
 from registry.records.proposals.services.errors import ChangeTooEarly, SamePairInForce
+from registry.records.register.same_parties import known_to_differ
 from registry.records.register.services.revisions import UNTOUCHED, is_untouched
 from registry.records.register.services.validity import end_problems, require_later, require_none_of, require_room
 from registry.records.sheets.kinds import is_judged_by_act, kind_of
@@ -49,7 +50,7 @@ def _of_the_period(record: RecordVersion) -> Iterator[str]:
             require_none_of(pair, record, first, end)
     except (ChangeTooEarly, SamePairInForce) as refusal:
         yield str(refusal)
-    if pair is not None:
+    if pair is not None and not record.distinction:
         yield from _twice_in_the_file(pair, record, first, end)
 
 
@@ -58,10 +59,13 @@ def _twice_in_the_file(pair: Q, record: RecordVersion, first: date, end: date | 
     kind = kind_of(record)
     rows = kind.model.objects.filter(pair, proposal=record.proposal_id, status__in=UNDECIDED, ends_on=None)
     same_record = {kind.identity: getattr(record, f"{kind.identity}_id")}
-    for other in rows.exclude(**same_record).order_by("pk"):
+    for other in rows.exclude(**same_record).exclude(known_to_differ(record)).order_by("pk"):
         began, ended = kind.period(other)
         if began is not None and (ended is None or ended > first) and (end is None or end > began):
-            yield f"業務と相手方が同じ記録票「{other}」が他にもあり、期間が重なっています。1枚にまとめてください。"
+            yield (
+                f"業務と相手方が同じ記録票「{other.shown_title}」が他にもあり、期間が重なっています。"
+                "1枚にまとめるか、後の記録票に「既存の記録票との違い」を入力してください。"
+            )
 
 
 def _of_the_business(record: RecordVersion) -> Iterator[str]:

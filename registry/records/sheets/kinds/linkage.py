@@ -56,6 +56,7 @@ _FIELDS = (
     fields.SYSTEM_NAME,
     fields.FLOW_STEPS,
     fields.GROUND_DOCUMENTS,
+    fields.DISTINCTION,
     fields.RESPONSIBLE,
 )
 

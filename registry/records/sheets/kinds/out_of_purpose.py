@@ -131,6 +131,7 @@ _FIELDS = (
     *fields.use_form_fields("use_forms"),
     fields.APPLIED_ON,
     fields.GROUND_DOCUMENTS,
+    fields.DISTINCTION,
     fields.RESPONSIBLE,
 )
 

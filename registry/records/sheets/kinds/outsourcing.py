@@ -71,6 +71,7 @@ _FIELDS = (
     SheetField("return_certificate_on", Owner.COMPANY, cell="contract", question="contract", is_folded=True),
     SheetField("protection", Owner.PLAN, cell="protection", question="protection_text"),
     fields.GROUND_DOCUMENTS,
+    fields.DISTINCTION,
     fields.RESPONSIBLE,
 )
 

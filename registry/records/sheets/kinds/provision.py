@@ -59,6 +59,7 @@ _FIELDS = (
     fields.FLOW_STEPS,
     SheetField("demanded_measures", Owner.PLAN, cell="demanded_measures", question="measures_text"),
     fields.GROUND_DOCUMENTS,
+    fields.DISTINCTION,
     fields.RESPONSIBLE,
 )
 

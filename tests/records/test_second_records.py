@@ -3,14 +3,16 @@
 import pytest
 from django.urls import reverse
 
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.filings.links import question_url
+from registry.records.proposals.services import steps
 from registry.records.proposals.services.errors import RecordContradictory
 from registry.records.review.services.contradictions import contradictions
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, PROVISION
 from tests.organization.factories import person
 from tests.records.cells import send_cell
-from tests.records.factories import FOR_COUNCIL, carry_on, change_of, decided, draft, section, the_record
+from tests.records.factories import FOR_COUNCIL, SUBMITTED_ON, change_of, decided, draft, section, the_record
 from tests.registry.factories import registered_activity
 from tests.visiting import Visitor, words_of
 
@@ -54,7 +56,7 @@ def test_the_clerk_gets_one_advice_with_a_way_on_and_the_office_sees_the_differe
     client.force_login(clerk)
     assert send_cell(client, record, "distinction", distinction=DIFFERENCE).status_code == 303
     assert "業務と相手方が同じ" not in client.get(url).text
-    carry_on(record.proposal, "submitted")
+    steps.approve_proposal(steps.request_approval(record.proposal, actor=SYSTEM), actor=SYSTEM, on=SUBMITTED_ON)
     review = Visitor(person(Role.OFFICE, section("情報公開課"))).open(
         reverse("accept_proposal", args=[record.proposal_id])
     )

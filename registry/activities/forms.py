@@ -237,7 +237,7 @@ class AbolishActivityForm(AbolitionForm):
                 choices=[("False", "保有しない"), ("True", "保存期間などのため、保有を続ける")],
                 coerce=lambda answer: answer == "True",
                 widget=forms.RadioSelect,
-                help_text="保有を続けるファイルは、登録と公表が続きます。保有をやめるときに、ファイルを廃止します。",
+                help_text="保有を続けるファイルは、登録と公表が続きます。保有を終えるときに、ファイルを廃止します。",
             )
 
 

@@ -190,7 +190,7 @@ def test_one_can_stop_half_way_and_resume_but_not_go_on(client):
             ({"line": "other", "then": ""}, "「その他」の内容を入力してください。"),
             ({"terms": ["oath", "unconfirmed"], "then": ""}, "同時には選択できません"),
             ({"terms": ["clauses", "no_contract"], "then": ""}, "同時には選択できません"),
-            ({"lock": 0}, "保存"),
+            ({"lock": 99}, "保存"),
         ]:
             refused = send(client, record, **given)
             assert refused.status_code == 422

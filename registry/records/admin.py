@@ -12,7 +12,6 @@ from nerima_core.web.list_admin import ListAdmin
 from nerima_core.web.register_admin import RegisterAdminMixin
 from nerima_core.web.version_admin import RegisterVersionAdmin
 from registry.activities.custom_fields.lists import CustomFieldsAdmin
-from registry.records.admin_filters import filters_of
 from registry.records.contracts.views.partners import PartnerListView
 from registry.records.importing.registration import RECORD_RESOURCES
 from registry.records.models import (
@@ -23,6 +22,7 @@ from registry.records.models import (
     SurveySheet,
 )
 from registry.records.proposals.views.lists import ProposalListView
+from registry.records.register.admin_filters import filters_of
 from registry.records.register.views.record_columns import COLUMNS
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
 from registry.records.sheets.registration import BATCHES

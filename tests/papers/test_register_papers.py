@@ -175,6 +175,7 @@ NO_FIELDS = {
     "page:public_search": "it quotes the public entries; tests/public/test_nothing_secret.py searches for every marker",
     "template:public/_sheet_entry.html": "it prints the lines of an entry's public page",
     "template:registry/_sheet_impact.html": "it is an index of records, each of which has its own sheet",
+    "template:exchange/printed_table.html": "it prints the columns of any list as they are on the screen",
 }
 
 

@@ -70,7 +70,7 @@ def test_the_imports_against_the_order_of_the_records_subjects_only_get_fewer():
     [contract] = [contract for contract in contracts if contract.get("containers") == ["registry.records"]]
     exceptions = [line for line in contract["ignored_imports"] if not re.search(r"\*\.(views|presenting)\b", line)]
     assert [line for line in exceptions if "*" in line] == []
-    assert len(exceptions) == 91  # lower this with each import that goes, and never raise it
+    assert len(exceptions) == 89  # lower this with each import that goes, and never raise it
 
 
 def apps_looked_up(text):

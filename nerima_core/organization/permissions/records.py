@@ -60,8 +60,8 @@ RECORDS = {
     "provision_list": page("外部提供の一覧", only=READS),
     "flow_map": page("情報の流れ"),
     "partner_list": page("相手方の一覧"),
-    "view_partner": page("相手方の閲覧", only=READS),
-    "view_partner_name": page("名称による相手方の閲覧", only=READS),
+    "view_partner": page("相手方の閲覧"),
+    "view_partner_name": page("名称による相手方の閲覧"),
     "create_partner": Rule(
         "相手方の登録",
         {Role.CLERK: ward(), Role.HEAD: ward(), Role.OFFICE: ward(), Role.SYSTEM: ward()},

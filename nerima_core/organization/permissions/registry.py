@@ -48,7 +48,7 @@ _CORRECT = {Role.OFFICE: ward("registered"), Role.SYSTEM: ward("registered")}
 _TRANSFER = {Role.OFFICE: ward(), Role.SYSTEM: ward()}
 _DISMISS = {Role.CLERK: own(), Role.HEAD: own(), Role.OFFICE: ward()}
 REGISTRY = {
-    "register_changes": page("異動一覧", only=READS),
+    "register_changes": page("異動一覧"),
     "activity_list": page("業務登録の一覧", only=READS),
     "view_activity": Rule("業務登録の閲覧", _SEE_ACTIVITY, only=READS),
     "view_activityversion": Rule("業務登録票の閲覧", _SEE_ACTIVITY),

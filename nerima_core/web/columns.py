@@ -170,8 +170,11 @@ def extra_column(label: str, expression: Any, kind: ColumnKind | None = None, **
 def field_columns(model: Any, *names: str, group: str = "基本") -> list[Column]:
     """Return an on-request column for each named field of `model`. A NULL boolean is shown as unconfirmed (未確認)."""
     fields = [model._meta.get_field(name) for name in names]
-    unknown = {one: {None: UNKNOWN_LABEL} for one in fields if one.null and one.get_internal_type() == "BooleanField"}
-    return [extra_column(one.verbose_name, one.name, choices=unknown.get(one, {}), group=group) for one in fields]
+    booleans = [field for field in fields if field.get_internal_type() == "BooleanField"]
+    unknown = {field: {None: UNKNOWN_LABEL} for field in booleans if field.null}
+    return [
+        extra_column(field.verbose_name, field.name, choices=unknown.get(field, {}), group=group) for field in fields
+    ]
 
 
 def state_column(label: str = "状態", css: str = "", **options: Any) -> Column:

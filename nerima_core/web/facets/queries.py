@@ -168,8 +168,8 @@ class ListQuery:
         return [rows[key] for key in (self._in_order(keys) if self.sorted_by else keys)]
 
     def _filtered(self, conditions: Mapping[str, Condition]) -> Any:
-        computed = {name: one for name, one in conditions.items() if one.facet.expression is None}
-        rows = narrowed(self.rows, [one for name, one in conditions.items() if name not in computed])
+        computed = {name: condition for name, condition in conditions.items() if condition.facet.expression is None}
+        rows = narrowed(self.rows, [condition for name, condition in conditions.items() if name not in computed])
         if alternatives := self._alternatives(conditions):
             keys = self._keys_meeting_any(
                 {name: condition for name, condition in alternatives.items() if name in computed}
@@ -225,7 +225,9 @@ class ListQuery:
         """
         if without_own and self.offered[name].is_counted_together and name not in self.conditions:
             return self._joint_counts[name]
-        conditions = {other: one for other, one in self.conditions.items() if other != name or not without_own}
+        conditions = {
+            other: condition for other, condition in self.conditions.items() if other != name or not without_own
+        }
         return Counter({token: count for (token,), count in self.groups(name, conditions=conditions).items()})
 
     @cached_property
@@ -270,7 +272,8 @@ class ListQuery:
         names = [column.name for column in self.shown if not column.value]
         if not names:
             return self.shown
-        found, blank = self._cells(names, page), [None] * len(names)
+        found = self._cells(names, page)
+        blank = [None] * len(names)
 
         def filled(facet: Facet, at: int) -> Column:
             return replace(facet.column, value=lambda row: facet.shown(found.get(self._key_of(row), blank)[at]))

@@ -77,19 +77,22 @@ class Company:
 
     def contracts(self, role: PartnerRole) -> set[int]:
         """Return the keys of the outsourcings in which the company has or had `role`."""
-        return {one.record for one in self.mentions if one.kind == OUTSOURCING.code and one.role == role}
+        return {
+            mention.record for mention in self.mentions if mention.kind == OUTSOURCING.code and mention.role == role
+        }
 
 
 def company_of(partner: Partner | str) -> Company:
     """Return the company of a registered partner, or of a name that the register does not have."""
     related = related_partners(partner) if isinstance(partner, Partner) else []
     index = _INDEX.get(None, _read_index)
-    linked = [mention for one in related for mention in index.get(one.pk, ())]
-    names = [name for one in related for name in names_of(one)] or [str(partner)]
+    linked = [mention for member in related for mention in index.get(member.pk, ())]
+    names = [name for member in related for name in names_of(member)] or [str(partner)]
     # A record that the office linked may print a spelling that the register does not have.
-    keys = set(map(partner_key, [*names, *(one.name for one in linked if not one.name.startswith("未定"))]))
+    printed = [mention.name for mention in linked if not mention.name.startswith("未定")]
+    keys = set(map(partner_key, [*names, *printed]))
     mentions = {*linked, *(mention for key in keys for mention in index.get(key, ()))}
-    return Company(frozenset(one.pk for one in related), list(mentions))
+    return Company(frozenset(member.pk for member in related), list(mentions))
 
 
 def company_url(company: Partner | str) -> str:
@@ -113,15 +116,15 @@ def exposure(company: Company, user: User, day: date) -> Union:
     annotation `place` orders them by role, with the ended ones last.
     """
     latest: dict[tuple[str, int], Mention] = {}
-    for one in sorted(company.mentions, key=lambda one: (one.valid_from, one.is_direct, one.role)):
-        if one.valid_from <= day:
-            latest[one.kind, one.record] = one
+    for mention in sorted(company.mentions, key=lambda mention: (mention.valid_from, mention.is_direct, mention.role)):
+        if mention.valid_from <= day:
+            latest[mention.kind, mention.record] = mention
     found = defaultdict(list)
-    for one in latest.values():
-        if day < (one.valid_to or date.max):
-            found[one.kind].append(one)
-        elif one.kind == OUTSOURCING.code:
-            found[UNCERTIFIED].append(one)
+    for mention in latest.values():
+        if day < (mention.valid_to or date.max):
+            found[mention.kind].append(mention)
+        elif mention.kind == OUTSOURCING.code:
+            found[UNCERTIFIED].append(mention)
     parts = {part: _with_roles(part, user, found[part]) for part in EXPOSURE_KINDS}
     if found[UNCERTIFIED]:
         parts[UNCERTIFIED] = parts[UNCERTIFIED].filter(~_is_certified(day))
@@ -139,24 +142,28 @@ def may_read_contact(user: User, partner: Partner) -> bool:
     """Return whether the user may see the partner's contact for incidents: the office and the partner's departments."""
     if rules.may(user, "rename_partner"):
         return True
-    own, today = {one.department_id for one in rules.charges(user, "edit_partner")}, timezone.localdate()
+    own = {charge.department_id for charge in rules.charges(user, "edit_partner")}
+    today = timezone.localdate()
     return bool(own) and not own.isdisjoint(holders(exposure(company_of(partner), user, today), today))
 
 
 def _with_roles(part: str, user: User, mentions: Sequence[Mention]) -> QuerySet:
-    kind, behind = EXPOSURE_KINDS[part], defaultdict(list)
+    kind = EXPOSURE_KINDS[part]
     if not mentions:
         return kind.model.objects.none().annotate(role=Value(""), place=Value(0))
-    for one in mentions:
-        if not one.is_direct:
-            behind[one.role].append(one.pk)
+    behind = defaultdict(list)
+    for mention in mentions:
+        if not mention.is_direct:
+            behind[mention.role].append(mention.pk)
 
     def by_role(value: Callable[[str], object]) -> Case:
         roles = (When(pk__in=keys, then=Value(value(role))) for role, keys in behind.items())
         return Case(*roles, default=Value(value(DIRECT_ROLES[kind.code].value)))
 
-    place = by_role(lambda role: PartnerRole.values.index(role) + len(PartnerRole) * (part == UNCERTIFIED))
-    return visible(kind, user).filter(pk__in=[one.pk for one in mentions]).annotate(role=by_role(str), place=place)
+    first_place = len(PartnerRole) if part == UNCERTIFIED else 0
+    place = by_role(lambda role: first_place + PartnerRole.values.index(role))
+    records = visible(kind, user).filter(pk__in=[mention.pk for mention in mentions])
+    return records.annotate(role=by_role(str), place=place)
 
 
 def _is_certified(day: date) -> Exists:

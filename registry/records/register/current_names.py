@@ -169,7 +169,7 @@ def related_partners(partner: Partner) -> list[Partner]:
     """Return the partner and all whose chains of successors, as after a merger, end in the same partner as its own."""
     book = _partner_index([partner.pk])
     last = book.last_successor(book.by_pk[partner.pk])
-    return [one for one in book.by_pk.values() if last in with_successors(one, book)]
+    return [candidate for candidate in book.by_pk.values() if last in with_successors(candidate, book)]
 
 
 def records_with_partners(kind: RecordKind, partners: Collection[Partner]) -> QuerySet[Any]:

@@ -103,7 +103,8 @@ def grouped(records: Union, day: date) -> list[Flow]:
 def _of_kind(kind: RecordKind, rows: QuerySet, departments: Mapping[int, Department]) -> Iterator[Flow]:
     if kind is OUT_OF_PURPOSE:
         for row in rows.values("provider", "holder", "providing_department_name").annotate(count=Count("pk")):
-            holder, name = departments[row["holder"]], row["providing_department_name"] or NO_NAME
+            holder = departments[row["holder"]]
+            name = row["providing_department_name"] or NO_NAME
             if row["provider"]:
                 yield Flow(kind, departments[row["provider"]], holder, row["count"])
             else:  # a migrated record may name a provider that is not among the departments

@@ -34,7 +34,9 @@ PERIOD = "期間"
 _TEXT = TextField()
 _ITEM = re.compile(r"(?:[（(][^）)\n]*[）)]|[^、，,\n])+")  # a comma in brackets does not end an item
 _NUMBERING = re.compile(r"^\d{1,2}[.．\s]?(?![\d歳年月日か])")  # of 「1氏名、2住所」, but not of 「3歳児健診」
-_ITEMS_SHOWN, _ITEM_WIDTH, _WORK_WIDTH = 2, 16, 40
+_ITEMS_SHOWN = 2
+_ITEM_WIDTH = 16
+_WORK_WIDTH = 40
 _ANSWERS = ("sensitive_data", "number_data", "system_name", "cloud", "storage")
 _ITEM_FIELDS = ("items", "provided_items", "received_items")
 _FIELDS = ("activity_name", "partner", "partner_name", "providing_activity_name", "kinds", "kinds_other", *_ITEM_FIELDS)
@@ -127,7 +129,7 @@ def second_line(text: str) -> SafeString:
 def _title(kind: RecordKind) -> Expression:
     names = [F(name) for name in ("subject", "system_name") if hasattr(kind.model, name)]
     work = [Left("work", _WORK_WIDTH)] if kind is OUTSOURCING else []
-    filled = [NullIf(one, Value(""), output_field=CharField()) for one in (*names, *work, F("activity_name"))]
+    filled = [NullIf(source, Value(""), output_field=CharField()) for source in (*names, *work, F("activity_name"))]
     return Coalesce(*filled, Value("（業務の記入なし）"))
 
 
@@ -144,18 +146,21 @@ def _short_holder(row: Row) -> SafeString:
 
 
 def _behind_rows(row: Row) -> Iterator[Mapping[str, str]]:
-    return (one for name in behind_fields(kind_of(row)) for one in getattr(row, name))
+    return (company for name in behind_fields(kind_of(row)) for company in getattr(row, name))
 
 
 def _below_partner(row: Row) -> SafeString:
     if kind_of(row) is OUT_OF_PURPOSE:
         return second_line(row.providing_activity_name)
-    links = ((role_of(one).label, company_url(one["name"]), one["name"]) for one in _behind_rows(row))
+    links = ((role_of(company).label, company_url(company["name"]), company["name"]) for company in _behind_rows(row))
     return format_html_join("", '<span class="two">{}：<a href="{}">{}</a></span>', links)
 
 
 def _behind_text(row: Row) -> str:
-    lines = ((role_of(one).label, one["name"], one.get("work") or one.get("note")) for one in _behind_rows(row))
+    lines = (
+        (role_of(company).label, company["name"], company.get("work") or company.get("note"))
+        for company in _behind_rows(row)
+    )
     return "\n".join(f"{role}：{name}" + (f"（{note}）" if note else "") for role, name, note in lines)
 
 
@@ -192,7 +197,8 @@ def _items_text(row: Row) -> str:
 def _short_items(row: Row) -> SafeString:
     found = (_NUMBERING.sub("", item.strip()) for items in _item_lists(row).values() for item in _ITEM.findall(items))
     items = list(dict.fromkeys(filter(None, found)))
-    first, more = Truncator("、".join(items[:_ITEMS_SHOWN])).chars(_ITEM_WIDTH), len(items[_ITEMS_SHOWN:])
+    first = Truncator("、".join(items[:_ITEMS_SHOWN])).chars(_ITEM_WIDTH)
+    more = len(items[_ITEMS_SHOWN:])
     return format_html("{}{}", first, second_line(f"ほか{more}項目" if more else ""))
 
 

@@ -78,7 +78,8 @@ class MixedRecordListView(ListView):
     def get_columns(self) -> list[Column]:
         first = self.get_first_columns()
         columns = [
-            replace(one, is_extra=first is not None and one.name not in first) for one in self.get_file_columns()
+            replace(column, is_extra=first is not None and column.name not in first)
+            for column in self.get_file_columns()
         ]
         return [*columns, *flow_columns.further_columns(self.kinds)]
 

@@ -73,7 +73,8 @@ def company_at(incident: Incident) -> Partner | str | None:
 
 def _may_be_at(incident: Incident, subcontractor: str) -> bool:
     """Return whether the incident happened at a subcontractor, and its note does not name another than this one."""
-    noted, name = partner_key(incident.actor_note), partner_key(subcontractor)
+    noted = partner_key(incident.actor_note)
+    name = partner_key(subcontractor)
     return incident.actor == ActorKind.SUBCONTRACTOR and (noted in name or name in noted)
 
 
@@ -109,12 +110,12 @@ def _concerns(incident: Incident, subject: object, periods: Sequence[CompanyPeri
         case OutsourcingVersion() if periods:
             return period is period_containing(periods, subject.pk)
         case Company() if incident.partner_id not in subject.partners:
-            named = [one for one in subject.mentions if one.kind == OUTSOURCING.code]
-            named = [one for one in named if one.record == incident.outsourcing_id]
+            named = [mention for mention in subject.mentions if mention.kind == OUTSOURCING.code]
+            named = [mention for mention in named if mention.record == incident.outsourcing_id]
             return any(
-                (one.is_direct or _may_be_at(incident, one.name))
-                and (not periods or (period and one.pk in period.keys))
-                for one in named
+                (mention.is_direct or _may_be_at(incident, mention.name))
+                and (not periods or (period and mention.pk in period.keys))
+                for mention in named
             )
     return True
 

@@ -58,7 +58,7 @@ class OpenSpreadForm(TwoColumnForm):
         self.fields["all_partners"].label = f"効力のある外部委託の相手方すべて（{len(partners_on(today)):,}者）"
         company, at_stake = others_at_company(incident, user, today)
         self.fields["departments"].label = f"{company}に個人情報の取扱いがある課"
-        self.fields["departments"].choices = [(str(one.pk), one.full_name) for one in at_stake]
+        self.fields["departments"].choices = [(str(department.pk), department.full_name) for department in at_stake]
         if not at_stake:
             del self.fields["departments"]
         if not features.is_on("outsourcings"):
@@ -81,7 +81,7 @@ class OpenSpreadForm(TwoColumnForm):
         whom = Whom(
             all_departments=given["all_departments"],
             units={int(unit) for unit in given["units"]},
-            departments={int(one) for one in given.get("departments", ())},
+            departments={int(key) for key in given.get("departments", ())},
             all_partners=given.get("all_partners", False),
             names=given["names"],
         )

@@ -230,7 +230,8 @@ def normalize_submitted_texts(form: forms.BaseForm) -> None:
         elif not isinstance(field, forms.CharField) or field.strip:
             text = replace_word_bullets(text)
         if isinstance(field, forms.CharField) and field.strip and strip_except_indent(text) != text.strip():
-            text, field.strip = strip_except_indent(text), False
+            text = strip_except_indent(text)
+            field.strip = False
         if text != sent:
             texts[key] = text
     if texts:

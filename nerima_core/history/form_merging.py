@@ -49,8 +49,10 @@ def merge_saved_changes[Row: TrackedModel](
     opened = row.history.filter(lock=lock).order_by("history_id").last()  # type: ignore[attr-defined]
     if opened is None:
         return merge
-    shown, saved = unbound_form(opened.instance), unbound_form(row)
-    edited, contested = differing_names(form, shown), differing_names(form, saved)
+    shown = unbound_form(opened.instance)
+    saved = unbound_form(row)
+    edited = differing_names(form, shown)
+    contested = differing_names(form, saved)
     data = cast(QueryDict, form.data).copy()
     for name in (name for name in form.fields if name in saved.fields and name != "lock"):
         stored = comparable_text(saved[name])
@@ -81,14 +83,17 @@ def merge_lines(shown: str, *, saved: str, entered: str) -> str | None:
 
     Return None if both texts dropped the same line and both added others, because each may have rewritten it.
     """
-    original, theirs, ours = shown.splitlines(), saved.splitlines(), entered.splitlines()
-    removed = set(original) - set(ours)
-    our_additions, their_additions = set(ours) - set(original), set(theirs) - set(original)
-    if removed - set(theirs) and our_additions - their_additions and their_additions - our_additions:
+    shown_lines = set(shown.splitlines())
+    saved_lines = saved.splitlines()
+    entered_lines = entered.splitlines()
+    removed = shown_lines - set(entered_lines)
+    our_additions = set(entered_lines) - shown_lines
+    their_additions = set(saved_lines) - shown_lines
+    if removed - set(saved_lines) and our_additions - their_additions and their_additions - our_additions:
         return None
-    merged = [line for line in theirs if line not in removed]
+    merged = [line for line in saved_lines if line not in removed]
     position = 0
-    for line in ours:
+    for line in entered_lines:
         if line in merged:
             position = merged.index(line) + 1
         elif line in our_additions:
@@ -99,7 +104,9 @@ def merge_lines(shown: str, *, saved: str, entered: str) -> str | None:
 
 def _enter_value(data: QueryDict, bound_field: forms.BoundField) -> None:
     """Write the field's value into `data` as a browser would submit it."""
-    name, widget, value = bound_field.html_name, bound_field.field.widget, bound_field.value()
+    name = bound_field.html_name
+    widget = bound_field.field.widget
+    value = bound_field.value()
     if isinstance(widget, RowsWidget):
         for column, input_name in zip(widget.columns, widget.input_names(name), strict=True):
             data.setlist(input_name, [row.get(column.name, "") for row in value or []])

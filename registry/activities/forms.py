@@ -230,7 +230,8 @@ class AbolishActivityForm(AbolitionForm):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        names = [name for one in transitions.REGISTERS.values() for name in one.names_used_only_by(self.version)]
+        registers = transitions.REGISTERS.values()
+        names = [name for register in registers for name in register.names_used_only_by(self.version)]
         if names:
             self.fields["keeps_files"] = forms.TypedChoiceField(
                 label=f"ファイル{''.join(f'「{name}」' for name in names)}は、廃止の後も保有しますか",

@@ -31,7 +31,10 @@ class ReportChangesForm(StepForm):
 
 
 class ReportRegisterChangesView(ServiceFormView):
-    """Its query string is that of the list, so the paper has the rows that the secretariat was looking at."""
+    """Adds the list of changes to an agenda.
+
+    The query string is that of the list, so the paper has the rows that the secretariat was looking at.
+    """
 
     form_class = ReportChangesForm
     heading = "異動一覧を審議会の次第に追加"

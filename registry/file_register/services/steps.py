@@ -166,7 +166,7 @@ def follow_abolition(request: ActivityVersion, actor: Actor) -> None:
     shared = set(files.filter(serves_another(request.activity_id)))
     for version in files:
         if version in shared:
-            others = [one for one in version.activities if one != request.activity]
+            others = [activity for activity in version.activities if activity != request.activity]
             _draft_after(version, replace(write, action="revise_personal_file"), others, request)
         elif not request.keeps_files:
             _draft_after(version, write, version.activities, request, request.ends_on)

@@ -71,8 +71,8 @@ class Filing:
     @property
     def tally(self) -> str:
         """The number of findings at each level. Hints are left out, since they ask nobody to act."""
-        counts = Counter(finding.level for finding in self.findings if finding.level != Level.HINT)
-        return "、".join(f"{level} {counts[level]}件" for level in Level if counts[level])
+        counts = Counter(finding.level for finding in self.findings)
+        return "、".join(f"{level} {counts[level]}件" for level in Level if level != Level.HINT and counts[level])
 
     @property
     def has_hidden_stop(self) -> bool:

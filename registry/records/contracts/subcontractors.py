@@ -15,9 +15,10 @@ _COLUMNS = ("outsourcing", "subject", "activity_name", "partner_name", "valid_fr
 
 def past_subcontracts(company: Company, user: User, day: date) -> list[OutsourcingVersion]:
     """Return, of each contract, the last sheet that named the company as a subcontractor, if it has ended by `day`."""
-    begun = (one for one in company.mentions if one.role == PartnerRole.SUBCONTRACTOR and one.valid_from <= day)
-    latest = {one.record: one for one in sorted(begun, key=attrgetter("valid_from"))}
-    if not (ended := [one.pk for one in latest.values() if (one.valid_to or date.max) <= day]):
+    named = (mention for mention in company.mentions if mention.role == PartnerRole.SUBCONTRACTOR)
+    begun = (mention for mention in named if mention.valid_from <= day)
+    latest = {mention.record: mention for mention in sorted(begun, key=attrgetter("valid_from"))}
+    if not (ended := [mention.pk for mention in latest.values() if (mention.valid_to or date.max) <= day]):
         return []
     sheets = visible(OUTSOURCING, user).filter(pk__in=ended).only(*_COLUMNS)
     return list(with_holders(sheets, day).order_by("-valid_from", "pk"))

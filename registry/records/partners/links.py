@@ -69,7 +69,8 @@ def drop_unused_partners(partners: Iterable[int | None], added_by: str, write: W
     A partner that was edited since stays. A withdrawn record does not count, and loses its link.
     """
     lock_partner_names()
-    for partner in Partner.objects.select_for_update().filter(pk__in=partners):
+    keys = [key for key in partners if key is not None]
+    for partner in Partner.objects.select_for_update().filter(pk__in=keys):
         if list(partner.history.values_list("action", flat=True)) != [added_by]:
             continue
         rows = (sheets_of(kind).filter(partner=partner, status=Status.WITHDRAWN) for kind in PARTNER_KINDS)

@@ -46,7 +46,7 @@ def partner_history_rows(
     """
     partners = with_predecessors([partner])
     lines = []
-    for kind in (one for one in PARTNER_KINDS if among.get(one.code)):
+    for kind in (kind for kind in PARTNER_KINDS if among.get(kind.code)):
         accepted = records_with_partners(kind, partners).filter(valid_from__isnull=False, is_superseded=False)
         accepted = accepted.filter(**{f"{kind.identity}__in": among[kind.code]})
         rows = with_holders(rules.permitted(accepted, user, kind.view_page), day)

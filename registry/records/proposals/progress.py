@@ -17,7 +17,14 @@ from registry.filing.sheets.lines import PlacedComment
 from registry.records.contracts import yearly_contracts
 from registry.records.contracts.services import contracts
 from registry.records.filings.links import part_url
-from registry.records.models import Confirmation, OutsourcingVersion, Paper, Proposal, RecordVersion
+from registry.records.models import (
+    Confirmation,
+    OutOfPurposeUseVersion,
+    OutsourcingVersion,
+    Paper,
+    Proposal,
+    RecordVersion,
+)
 from registry.records.models.renewals import RenewalChoice, RenewalLine
 from registry.records.partners.periods import last_of_former_company, last_version_with_company
 from registry.records.proposals.presenting import Card
@@ -242,7 +249,9 @@ class ProposalProgress:
         )
 
     def _providers(self) -> Iterator[Step]:
-        uses = [card for card in self.cards if card.kind.code == "out-of-purpose" and card.record.asks_provider]
+        uses = [
+            card for card in self.cards if isinstance(card.record, OutOfPurposeUseVersion) and card.record.asks_provider
+        ]
         if not uses:
             return
         if self.status not in FINAL:

@@ -6,8 +6,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import ClassVar, NamedTuple, cast
 
-from django.db.models import BigIntegerField, Exists, F, Field, OuterRef, Q, QuerySet, Subquery, Value
-from django.db.models.expressions import Combinable
+from django.db.models import BigIntegerField, Exists, Expression, F, Field, OuterRef, Q, QuerySet, Subquery, Value
 from django.db.models.functions import Cast, Coalesce, NullIf, TruncDate
 from django.urls import reverse
 
@@ -102,7 +101,7 @@ class Register:
         named = {f"version_{name}": columns[name] for name in Version._fields}
         return list(map(Version._make, rows.annotate(**named).values_list(*named)))
 
-    def columns(self) -> dict[str, Combinable | Q]:
+    def columns(self) -> dict[str, Expression | F | Q]:
         """Return an expression for each field of `Version` from `name` on."""
         raise NotImplementedError
 
@@ -130,7 +129,7 @@ class FiledRegister(Register):
     editable: Sequence[str]
     end_reason: str
 
-    def columns(self) -> dict[str, Combinable | Q]:
+    def columns(self) -> dict[str, Expression | F | Q]:
         return {
             "name": F("name"),
             "summary": F("purpose"),
@@ -192,7 +191,7 @@ class RecordRegister(Register):
 
     kind: RecordKind
 
-    def columns(self) -> dict[str, Combinable | Q]:
+    def columns(self) -> dict[str, Expression | F | Q]:
         is_use = self.kind is OUT_OF_PURPOSE
         is_contract = self.kind is OUTSOURCING
         counterpart = F(_counterpart_field(self.kind))

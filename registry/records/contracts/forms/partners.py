@@ -37,8 +37,9 @@ class PartnerForm(ProjectModelForm):
     def __init__(self, *args: Any, may_rename: bool, has_contact: bool, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields["lock"].initial = self.instance.lock
-        for name in () if has_contact else CONTACT_FIELDS:
-            del self.fields[name]
+        if not has_contact:
+            for name in CONTACT_FIELDS:
+                del self.fields[name]
         if not may_rename:
             reserved = IDENTITY if self.instance.pk else ["former_names"]
             for name in reserved:

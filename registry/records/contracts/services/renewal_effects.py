@@ -23,6 +23,7 @@ from registry.records.register.services.record_ends import add_end
 from registry.records.register.services.validity import put_into_force
 from registry.records.review.services.completeness import require_complete
 from registry.records.review.services.contradictions import contradictions
+from registry.records.sheets.kinds import kind_of
 from registry.records.states import Route, Status
 
 _NOT_ACCEPTED = (Status.DRAFT, Status.AWAITING_HEAD, Status.SUBMITTED)
@@ -182,7 +183,8 @@ def withdraw(proposal: Proposal, reason: str, actor: User, *, is_renewal: bool =
 
 def _take_back(record: RecordVersion, reason: str, actor: User) -> None:
     """Withdraw a version together with the copies of it into which earlier changes were merged."""
-    for copy in record.replaced_by.filter(proposal=record.proposal_id).exclude(status=Status.WITHDRAWN):
+    copies = kind_of(record).model.objects.filter(replaces=record, proposal=record.proposal_id)
+    for copy in copies.exclude(status=Status.WITHDRAWN):
         _take_back(copy, reason, actor)
         record.refresh_from_db()
     record.status = Status.WITHDRAWN

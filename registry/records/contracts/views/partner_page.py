@@ -91,7 +91,8 @@ class CompanyView(MixedRecordListView):
         ]  # fmt: skip
 
     def _role_cell(self, row: Row) -> SafeString:
-        direct, note = DIRECT_ROLES[kind_of(row).code], ""
+        direct = DIRECT_ROLES[kind_of(row).code]
+        note = ""
         if row.role != direct:
             note = f"{direct.label}：{row.partner_name}"
         elif not is_same_name(row.partner_name, self.name):
@@ -162,7 +163,8 @@ class PartnerView(CompanyView):
         return companies.company_of(self.partner)
 
     def page_context(self, page: ListPage) -> dict[str, Any]:
-        partner, today = self.partner, self.today
+        partner = self.partner
+        today = self.today
         periods = partner_history_rows(partner, self.user, today, self._records_with_periods(page))
         as_of_today = copy(partner)
         as_of_today.former_names = partner.former_names_on(today)
@@ -183,12 +185,14 @@ class PartnerView(CompanyView):
 
     def _records_with_periods(self, page: ListPage) -> dict[str, set[int]]:
         """Return the records whose periods stand below the table. A table of several pages does not repeat its own."""
-        direct = [one for one in self.company.mentions if one.is_direct]
+        direct = [mention for mention in self.company.mentions if mention.is_direct]
         elsewhere = set()
         if page.total > len(page.rows):
-            in_force = (one for one in direct if one.valid_from <= self.today < (one.valid_to or date.max))
-            elsewhere = {(one.kind, one.record) for one in in_force}
+            in_force = (
+                mention for mention in direct if mention.valid_from <= self.today < (mention.valid_to or date.max)
+            )
+            elsewhere = {(mention.kind, mention.record) for mention in in_force}
         found = defaultdict(set)
-        for kind, record in {(one.kind, one.record) for one in direct} - elsewhere:
+        for kind, record in {(mention.kind, mention.record) for mention in direct} - elsewhere:
             found[kind].add(record)
         return found

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django.forms import BaseForm
 from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.functional import cached_property
@@ -179,7 +180,7 @@ class ConfirmProvisionView(ProviderStepView):
         """Offer the earlier condition again, because a new consent replaces it."""
         return {"note": self.last_answer.condition} if self.last_answer else {}
 
-    def form_valid(self, form: StepForm) -> HttpResponse:
+    def form_valid(self, form: BaseForm) -> HttpResponse:
         if "object" not in self.request.POST:
             return super().form_valid(form)
         self.request.session[self.note_key] = form.cleaned_data["note"]

@@ -128,7 +128,7 @@ def _late_documents(reading: Reading) -> Finding | None:
 
 
 def _misfitting(reading: Reading) -> Finding | None:
-    return _of_lines((f"{one.title}：{one.words}" for one in reading.foreseen), ())
+    return _of_lines((f"{misfit.title}：{misfit.words}" for misfit in reading.foreseen), ())
 
 
 @dataclass(frozen=True)
@@ -263,7 +263,7 @@ def _partner_agrees(reading: Reading) -> Finding | None:
 
 def _filed_late(reading: Reading) -> Finding | None:
     """Until it is explained. A case under a 事前一括承認基準 is meant to begin before it is reported."""
-    records = [one for one in reading.records if Ground.PREAPPROVED not in getattr(one, "grounds", ())]
+    records = [record for record in reading.records if Ground.PREAPPROVED not in getattr(record, "grounds", ())]
     late = None if reading.proposal.late_reason else late_filing(reading.proposal, records)
     return late and Finding(
         lines=tuple(late.lines),

@@ -110,7 +110,7 @@ class Checks:
     @cached_property
     def hints(self) -> list[Checked]:
         """The hints without an answer."""
-        return [one for one in self.found if one.is_hint and not one.is_answered]
+        return [checked for checked in self.found if checked.is_hint and not checked.is_answered]
 
     @cached_property
     def left_out(self) -> list[Checked]:

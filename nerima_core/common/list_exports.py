@@ -63,6 +63,7 @@ class ExportedTally:
     table: Table
     total: int
     notes: Sequence[str] = ()
+    counted_by: Sequence[str] = ()  # the names of the one or two columns
 
 
 @dataclass(frozen=True)
@@ -234,6 +235,9 @@ def _as_json(export: Export) -> dict[str, Any]:
 
 def _as_shown(request: HttpRequest, export: Export) -> Export:
     places = column_selection.shown(export.columns, export.main, request.GET)
+    if export.tally and requested_format(request) == "xlsx":
+        counted = [place for place, name in enumerate(export.columns) if name in export.tally.counted_by]
+        places = sorted({*places, *counted})
     rows = ([texts[place] for place in places] for texts in export.rows)
     return replace(export, columns=[export.columns[place] for place in places], rows=rows)
 

@@ -92,12 +92,12 @@ def filing_shortcuts(user: User) -> list[Shortcut]:
     return filings
 
 
-def auditor_shortcuts(user: User) -> list[Shortcut]:
-    """Return an auditor's links to the register lists, or [] for other users.
+def register_shortcuts(user: User) -> list[Shortcut]:
+    """Return the links to the register lists for the office and for auditors, or [] for other users.
 
     They put each register one click from the home page, and a record as of a past day three clicks.
     """
-    if not rules.may(user, "unusual_changes"):
+    if Role.OFFICE not in user.roles_today and not rules.may(user, "unusual_changes"):
         return []
     routes = [route for route in _REGISTERS if rules.may(user, route)]
     return [Shortcut(PAGES[route].label, reverse(route)) for route in routes]

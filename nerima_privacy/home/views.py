@@ -52,7 +52,7 @@ def home(request: SignedInRequest) -> HttpResponse:
         "buttons": shortcuts.buttons(user, is_setting_up=outset is not None),
         "starts_first": is_clerk,
         "starts": shortcuts.filing_shortcuts(user),
-        "lookups": shortcuts.auditor_shortcuts(user),
+        "lookups": shortcuts.register_shortcuts(user),
         "first_steps": not is_at_work and rules.may(user, ACTION) and not is_setup_done(),
     }
     return render(request, "home/home.html", context)

@@ -1,7 +1,7 @@
 """業務登録の一覧と登録状況: the register as a whole, on a day and over a year."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from functools import partial
 from typing import Any
@@ -37,7 +37,8 @@ from registry.filing.states import UNDECIDED
 _MARKS = {"sensitive": Q(has_sensitive=True), "deceased": Q(has_deceased=True)}
 _NUMBER, _OWNER = Coalesce("activity__number", "number_as_printed"), full_name_of("department")
 _EXTRA = [
-    *field_columns(ActivityVersion, "purpose", "started_on"),
+    *field_columns(ActivityVersion, "purpose"),
+    *(replace(column, unknown=(None,)) for column in field_columns(ActivityVersion, "started_on")),
     *field_columns(ActivityVersion, "items", "has_sensitive", "has_deceased", group="個人情報"),
 ]
 # The figures of the filters read the whole register, which seldom changes.
@@ -149,10 +150,11 @@ class ActivityListView(RegisterListView):
                 below=lambda row: old_text_match_html(self.old_texts.get(row.pk)),
             ),
             Column(
-                "所管課", "department.name", tooltip="department.full_name", expression=_OWNER, kind=ColumnKind.CHOICE
+                "所管課", "department.name", tooltip="department.full_name", expression=_OWNER, kind=ColumnKind.CHOICE,
+                has_few_values=True,
             ),
             Column("記録の種別", lambda row: "・".join(row.item_kind_labels), "muted", kind=ColumnKind.TEXT),
-            Column("登録年月日", "first_registered_on", "num"),
+            Column("登録年月日", "first_registered_on", "num", unknown=(None,)),
             Column(
                 "状態", lambda row: state_text(row, state(row)), html=lambda row: state_chips(row, state(row)),
                 kind=ColumnKind.TEXT,

@@ -72,12 +72,13 @@ class PersonalFileListView(RegisterListView):
         ),
         Column(
             "所管課", "version.holder_name", tooltip="version.holder_full_name", heading=ASCENDING,
-            expression="holder_full_name", kind=ColumnKind.CHOICE,
+            expression="holder_full_name", kind=ColumnKind.CHOICE, has_few_values=True,
         ),
         Column(
-            "本人の数", lambda row: row.version.count_text or "未記入", NUMBER, html=_count_cell, expression="lowest"
+            "本人の数", lambda row: row.version.count_text or "未記入", NUMBER, html=_count_cell, expression="lowest",
+            unknown=(None,),
         ),
-        Column("掲載の要否", "decision.outcome.label", kind=ColumnKind.CHOICE),
+        Column("掲載の要否", "decision.outcome.label", kind=ColumnKind.CHOICE, has_few_values=True),
         Column(
             "公表", _register_text, html=_register_cell, tooltip=lambda row: row.duty and row.duty.words,
             expression="entry_register", choices={**dict(PublicRegister.choices), None: "公表していない"},

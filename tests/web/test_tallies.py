@@ -109,6 +109,8 @@ def test_the_page_and_every_file_state_the_cross_table_and_the_unknown_count(off
     content = office.get(f"{url}&export=xlsx").content
     book = load_workbook(io.BytesIO(content))
     assert book.sheetnames == ["事故", "出力条件", "集計"]
+    assert book.active.title == "集計"
+    assert {"部", "種別"} <= set(next(book["事故"].values))
     assert {("件数", 4), ("ほかに未確認", 4)} <= set(book["出力条件"].values)
     assert list(book["集計"].values)[1] == ("区民部", 3, 1, 4, 4)
     assert [sheet.name for sheet in read_book("a.xlsx", content).sheets] == ["事故"]

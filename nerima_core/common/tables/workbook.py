@@ -81,8 +81,11 @@ class ExportWorkbook:
             sheet.append(cells)
 
     def add_tally(self, table: Table) -> None:
-        """Add the sheet of a tally. It has no filters, because sorting would move its totals."""
-        _append_table(self._add_table_sheet(TALLY_SHEET, table, 0), table)
+        """Add the sheet of a tally, on which the file opens. It has no filters, as sorting would move its totals."""
+        sheet = self._add_table_sheet(TALLY_SHEET, table, 0)
+        sheet.sheet_view.tabSelected = True
+        self._book.active = self._book.index(sheet)
+        _append_table(sheet, table)
 
     def save(self) -> bytes:
         """Return the file's content, and remove the sheets' temporary files."""

@@ -124,6 +124,10 @@ def read_condition(facet: Facet, query: QueryDict) -> Condition:
         [one for one in query.getlist(n) if one] for n in parameter_names_of(facet.column.name)
     )
     words = " ".join(has).split()
+    if words and facet.column.is_multiple and not values:
+        # Such a column stores codes, so the words select the choices whose labels have them.
+        values = [token for token, label in facet.labels.items() if token and has_words(" ".join(words), label)]
+        words = [] if values else words
     is_wordy = facet.kind in (ColumnKind.TEXT, ColumnKind.LONG_TEXT, ColumnKind.CHOICE) and not facet.labels
     if (words and not is_wordy) or set(empty) - {"0", "1"} or any("\0" in one for one in (*values, *words)):
         raise InvalidCondition("この項目には使用できない条件です。")

@@ -109,7 +109,8 @@ class Tally:
     def form(self) -> dict[str, object]:
         """The context of the form that chooses the two columns."""
         query = self._query
-        few = {*find_columns_with_few_values(query), self._across} - {self._name}
+        # The rows' column is offered too, so that the two can be swapped in one step.
+        few = {*find_columns_with_few_values(query), self._across}
         return {
             "hidden": panels.kept_pairs(query, [TALLY, ACROSS]),
             "rows": [(name, column.condition_label, name == self._name) for name, column in query.offered.items()],
@@ -127,7 +128,7 @@ class Tally:
             for row, figures in self.rows
         ]
         table = Table(self.title, [self.corner, *(column.label for column in self.columns)], rows)
-        return ExportedTally(table, self.total, self.notes)
+        return ExportedTally(table, self.total, self.notes, self._names)
 
     def _label(self, name: str) -> str:
         facet = self._query.facet(name)

@@ -20,6 +20,7 @@ from nerima_core.web.lists import ListView
 from nerima_core.web.routes import link_to
 from registry.activities.custom_fields.lists import with_custom_columns
 from registry.filing.scheduled_lists import COMING, RegisterListView
+from registry.records.contracts.views.expiry_column import expiry_column
 from registry.records.contracts.views.supervision_columns import supervision_columns
 from registry.records.models import Proposal, RecordVersion
 from registry.records.models.proposals import PROPOSAL_OWNER
@@ -160,7 +161,9 @@ class RecordListView(RegisterListView):
         state = [record_columns.state_on(self.day)] if "state" in self.values else []
         supervision = supervision_columns(self.user, self.day) if self.kind is OUTSOURCING else []
         usual = [*record_columns.columns_on(self.kind, self.day), *state, record_columns.NOTES]
-        return with_custom_columns([*usual, *record_columns.EXTRA[self.kind.code], *supervision], self.kind.code)
+        expiry = [expiry_column(self.day)] if self.kind is OUTSOURCING else []
+        extra = [*expiry, *record_columns.EXTRA[self.kind.code], *supervision]
+        return with_custom_columns([*usual, *extra], self.kind.code)
 
     def get_column_sets(self) -> dict[str, list[str]]:
         """The facts that are asked about most, in one click."""

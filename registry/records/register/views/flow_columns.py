@@ -88,7 +88,8 @@ def flow_columns(kinds: Mapping[str, RecordKind], day: date) -> list[Column]:
         ),
         Column("業務の名称", "activity_name", expression="activity_name"),
         Column(
-            "所管課名", "holder_name", html=_short_holder, expression=partial(holder_name, day), kind=ColumnKind.CHOICE
+            "所管課名", "holder_name", html=_short_holder, expression=partial(holder_name, day), kind=ColumnKind.CHOICE,
+            has_few_values=True,
         ),
         Column(
             "相手方", "other_name", link=partner_url, below=_below_partner,
@@ -102,7 +103,10 @@ def flow_columns(kinds: Mapping[str, RecordKind], day: date) -> list[Column]:
         answer("system_name"),
         answer("cloud"),
         answer("storage"),
-        Column(PERIOD, _period, "num", expression=each(record_columns.first_day_of_period), kind=ColumnKind.DATE),
+        Column(
+            PERIOD, _period, "num", expression=each(record_columns.first_day_of_period), kind=ColumnKind.DATE,
+            unknown=(None,),
+        ),
     ]  # fmt: skip
 
 

@@ -6,7 +6,7 @@ from datetime import date, timedelta
 from functools import partial
 from typing import Any, cast
 
-from django.db.models import Case, CharField, Field, Value, When
+from django.db.models import Case, CharField, Field, TextField, Value, When
 from django.db.models.functions import Cast, Coalesce, Concat, Left, NullIf
 from django.utils import timezone
 from django.utils.html import format_html, format_html_join
@@ -94,7 +94,7 @@ def _activity_column(label: str, link: Any = False) -> Column:
 
 
 def _department(label: str, field: str = "department_name") -> Column:
-    return Column(label, field, kind=ColumnKind.CHOICE)
+    return Column(label, field, kind=ColumnKind.CHOICE, has_few_values=True)
 
 
 _NUMBER = Column(
@@ -102,7 +102,7 @@ _NUMBER = Column(
 )
 _PERIOD = Column(
     "期間", shown_period, "num", export_value=lambda record: _period(record, record.period_began),
-    expression=first_day_of_period(OUTSOURCING),
+    expression=first_day_of_period(OUTSOURCING), unknown=(None,),
 )  # fmt: skip
 _ROUTE = Column("手続区分", _route, expression="route", export_label="経路")
 COLUMNS = {
@@ -111,7 +111,7 @@ COLUMNS = {
         _NUMBER,
         _department("所管課名"),
         Column("相手方", "partner_name"),
-        Column("結合年月日", "linked_on", "num"),
+        Column("結合年月日", "linked_on", "num", unknown=(None,)),
         Column("審議会", _council, "num", expression="council_date"),
     ],
     OUT_OF_PURPOSE.code: [
@@ -175,6 +175,13 @@ _ASKED = {
     ),
 }  # fmt: skip
 
+# The fields that every record has a value for, whether or not it was entered. Any other blank means "none".
+_UNKNOWN_IF_BLANK = (
+    "volume", "contract_method", "contract_from", "contract_to", "contract_renewal", "clauses_signed_on"
+)  # fmt: skip
+# Neither alone says when a contract ends, so the page names the source of each. URLs and files keep the old name.
+_SOURCED_LABELS = {"期間の末日": "記録票に記載の末日", "契約期間の末日": "契約内容に登録した末日"}
+
 
 def _extra(kind: RecordKind) -> list[Column]:
     columns = [
@@ -184,11 +191,34 @@ def _extra(kind: RecordKind) -> list[Column]:
         *answer_columns.columns(kind),
     ]
     if kind.has_grounds:
-        columns.append(Column("根拠", _grounds, kind=ColumnKind.TEXT, is_extra=True, group="内容"))
+        columns.append(_grounds_column())
     for group, names in _ASKED.items():
         own = [name for name in names if hasattr(kind.model, name)]
-        columns += [extra_column(kind.label_of(name), name, group=group) for name in own]
-    return columns
+        for name in own:
+            unknown = (None,) if name in _UNKNOWN_IF_BLANK else ()
+            columns.append(extra_column(kind.label_of(name), name, group=group, unknown=unknown))
+    return [_with_sourced_label(column) for column in columns] if kind is OUTSOURCING else columns
+
+
+def _with_sourced_label(column: Column) -> Column:
+    label = _SOURCED_LABELS.get(column.name)
+    return replace(column, label=label, export_label=column.name) if label else column
+
+
+def _grounds_column() -> Column:
+    ticked = NullIf(Cast("grounds", TextField()), Value("[]"), output_field=TextField())
+    return Column(
+        "根拠",
+        _grounds,
+        expression=ticked,
+        kind=ColumnKind.CHOICE,
+        choices=GROUND_CODES["grounds"],
+        is_multiple=True,
+        is_counted_together=True,
+        has_few_values=True,
+        is_extra=True,
+        group="内容",
+    )
 
 
 def _grounds(record: Any) -> str:

@@ -10,12 +10,13 @@ from dataclasses import dataclass
 from itertools import groupby
 from typing import Any
 
-from django.db.models import Count, F, Q, QuerySet, Sum
+from django.db.models import Count, Exists, F, OuterRef, Q, QuerySet, Sum
 
 from disclosures.kinds import KINDS
 from disclosures.models import DisclosureRequest, Execution, Method, Outcome, OutcomeKind, RequesterKind
 from disclosures.statistics.behind import REQUESTS, Figure
 from disclosures.statistics.comparing import Cell, Line
+from disclosures.statistics.counting import SHOWN
 from disclosures.statistics.dimensions import (
     HEADINGS,
     MONTH,
@@ -40,6 +41,7 @@ _EXECUTIONS: Mapping[str, tuple[str, str, Any]] = {
     "copied_sheets": ("写しの枚数", "枚", Sum("sheets", filter=Q(returned_on=None), default=0)),
     "fees": ("費用", "円", Sum("fee", default=0)),
 }
+_UNRECORDED = "unrecorded"  # counts the decisions to disclose that have no record of being carried out
 # (year, dimension) → the dimension's value → (what is counted, kind of request) → number
 Counts = Mapping[tuple[int, str], Mapping[int, Counter[tuple[str, str]]]]
 
@@ -61,6 +63,10 @@ class Measure:
         """Return this column's number from one table row's `counts`."""
         return sum(number for (code, kind), number in counts.items() if code == self.code and self.kind in ("", kind))
 
+    def is_recorded(self, counts: Counter[tuple[str, str]]) -> bool:
+        """Return False if this column's number is 0 although some disclosures of the row have no record."""
+        return self.code not in _EXECUTIONS or bool(self.of(counts)) or not _count_unrecorded(counts)
+
 
 @dataclass(frozen=True)
 class Breakdown:
@@ -71,6 +77,7 @@ class Breakdown:
     measures: Sequence[Measure]
     lines: Sequence[Line]
     total: Line
+    unrecorded: int
 
     @property
     def groups(self) -> list[tuple[str, int]]:
@@ -78,13 +85,13 @@ class Breakdown:
         return [(group, len(list(columns))) for group, columns in groupby(self.measures, lambda one: one.group)]
 
 
-def breakdowns(year: int) -> list[Breakdown]:
+def breakdowns(year: int, *, compares: bool = True) -> list[Breakdown]:
     """Return the fiscal year's request statistics by month, organ and kind of requester, as three tables.
 
-    Each cell also has the previous year's figure, or None if that year had no requests. This takes five queries,
-    however many requests there are.
+    Each cell also has the previous year's figure, or None if that year had no requests or `compares` is false.
+    This takes five queries, however many requests there are.
     """
-    counts = _count((year, year - 1))
+    counts = _count((year, year - 1) if compares else (year,))
     measures = list(_measures(year, _total(counts[year, MONTH])))
     labels = {
         MONTH: {month: f"{month}月" for month in _MONTHS},
@@ -105,8 +112,11 @@ def _count(years: Sequence[int]) -> Counts:
     for row in _grouped(DisclosureRequest.objects.all(), "", years).annotate(number=Count("pk")):
         add(row, REQUESTS, row["number"])
     first = Outcome.objects.standing().filter(earlier=None)
-    for row in _grouped(first, "case__", years, "kind").annotate(number=Count("pk")):
+    is_unrecorded = Q(kind__in=sorted(SHOWN)) & ~Exists(Execution.objects.standing().filter(case=OuterRef("case")))
+    numbers = {"number": Count("pk"), _UNRECORDED: Count("pk", filter=is_unrecorded)}
+    for row in _grouped(first, "case__", years, "kind").annotate(**numbers):
         add(row, row["kind"], row["number"])
+        add(row, _UNRECORDED, row[_UNRECORDED])
     sums = {code: aggregate for code, (_, _, aggregate) in _EXECUTIONS.items()}
     for row in _grouped(Execution.objects.standing(), "case__", years).annotate(**sums):
         for code in sums:
@@ -122,6 +132,10 @@ def _grouped(rows: QuerySet, path: str, years: Sequence[int], *fields: str) -> A
 
 def _total(rows: Mapping[int, Counter[tuple[str, str]]]) -> Counter[tuple[str, str]]:
     return sum(rows.values(), Counter())
+
+
+def _count_unrecorded(counts: Counter[tuple[str, str]]) -> int:
+    return sum(number for (code, _), number in counts.items() if code == _UNRECORDED)
 
 
 def _measures(year: int, total: Counter[tuple[str, str]]) -> Iterator[Measure]:
@@ -150,12 +164,14 @@ def _table(
         cells = [
             Cell(
                 measure.of(new),
-                measure.of(old) if before else None,
+                measure.of(old) if before and measure.is_recorded(old) else None,
                 Figure(year, dimension, code, measure.kind) if measure.code == REQUESTS else None,
+                measure.is_recorded(new),
             )
             for measure in measures
         ]
         return Line(label, cells)
 
     lines = [line(label, key) for key, label in labels.items() if dimension == MONTH or key in now]
-    return Breakdown(dimension, f"{HEADINGS[dimension]}の状況", measures, lines, line("合計", None))
+    unrecorded = _count_unrecorded(_total(now))
+    return Breakdown(dimension, f"{HEADINGS[dimension]}の状況", measures, lines, line("合計", None), unrecorded)

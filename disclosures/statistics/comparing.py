@@ -1,7 +1,7 @@
 """表の行: each line of the three tables as page and file show it, beside that of the year before."""
 
-from collections.abc import Sequence
-from dataclasses import dataclass
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
 
 from disclosures.statistics.behind import DAYS, OTHERS, OUTCOMES, REQUESTERS, REQUESTS, RESIDENTS, Figure
 from disclosures.statistics.counting import Split
@@ -17,6 +17,7 @@ class Cell:
     count: int
     before: int | None = None
     figure: Figure | None = None
+    is_recorded: bool = True  # False for a 0 that may only mean that nobody entered anything
 
     @property
     def change(self) -> str:
@@ -54,10 +55,15 @@ class Table:
     total: Line
 
 
-def tables(now: Figures, before: Figures | None) -> list[Table]:
-    """表1から表3 of a year beside those of the year before; 表3 only where the ward has bands."""
+def tables(now: Figures, before: Figures | None, carried: Mapping[str, int]) -> list[Table]:
+    """表1から表3 of a year beside those of the year before; 表3 only where the ward has bands.
+
+    `carried` has the 移行値 of the year before, which replace its totals as they do in the annual report.
+    """
     first, second, third = headings(now.year)
     *groups, both = _persons_and_requests(now, before)
+    totals = zip((REQUESTERS, REQUESTS), both.cells, strict=True)
+    both = Line(both.label, [replace(cell, before=carried.get(code, cell.before)) for code, cell in totals])
     handled = Line("合計", [Cell(now.handled, before.handled if before else None, Figure(now.year, OUTCOMES))])
     found = [
         Table("表1", first, ["請求者数 (人)", "件数 (件)"], [Part(groups)], both),

@@ -91,20 +91,20 @@ def _one(case: Case, outcome: str, on: date) -> Handled:
 
 
 # What a request of several outcomes counts as, where none of its data was shown in part.
-_ORDER = (
+PRECEDENCE = (
     OutcomeKind.FULL, OutcomeKind.REFUSED, OutcomeKind.EXISTENCE_REFUSED, OutcomeKind.ABSENT,
     OutcomeKind.PARTLY_ACCEPTED, OutcomeKind.ACCEPTED, OutcomeKind.DECLINED, OutcomeKind.DISMISSED,
     OutcomeKind.TRANSFERRED, OutcomeKind.DECEASED, OutcomeKind.WITHDRAWN,
 )  # fmt: skip
-_SHOWN = {OutcomeKind.FULL, OutcomeKind.PARTIAL}
-_WITHHELD = {OutcomeKind.PARTIAL, OutcomeKind.REFUSED, OutcomeKind.EXISTENCE_REFUSED}
+SHOWN = {OutcomeKind.FULL, OutcomeKind.PARTIAL}
+WITHHELD = {OutcomeKind.PARTIAL, OutcomeKind.REFUSED, OutcomeKind.EXISTENCE_REFUSED}
 
 
 def as_one(outcomes: set[str]) -> str:
     """一件としての結果: 部分開示 where something was shown and something withheld, else the first that there is."""
-    if outcomes & _SHOWN and outcomes & _WITHHELD:
+    if outcomes & SHOWN and outcomes & WITHHELD:
         return OutcomeKind.PARTIAL
-    return next(outcome for outcome in _ORDER if outcome in outcomes)
+    return next(outcome for outcome in PRECEDENCE if outcome in outcomes)
 
 
 def days_taken(case: Case, on: date) -> int:

@@ -4,7 +4,7 @@ from collections import Counter, defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from django.db.models import Count, Exists, OuterRef, Q
+from django.db.models import Count, Exists, Expression, OuterRef, Q
 from django.db.models.functions import Coalesce
 
 from disclosures.deadlines.notice_dates import date_if_sent_expression
@@ -67,20 +67,34 @@ def requests_by_year() -> dict[int, int]:
     return dict(rows.annotate(number=Count("pk")))
 
 
+def is_undecided() -> Q:
+    """Return the condition that a request is pending (処理中). One that is open only for a revision is not."""
+    revised = Outcome.objects.standing().filter(case=OuterRef("pk"), leaves_rest=False).exclude(awaits="")
+    return Q(status=RequestStatus.OPEN) & ~Exists(revised)
+
+
+def counts_first_day(path: str = "") -> Exists:
+    """Return the condition that the day of receipt counts as day one. `path` is the lookup prefix to the request."""
+    policies = TermPolicy.objects.as_of(OuterRef(f"{path}received_on"))
+    return Exists(policies.filter(kind=OuterRef(f"{path}kind"), counts_first_day=True))
+
+
+def extension_dates() -> tuple[Expression, Expression]:
+    """Return the days on which a request's extension and its special extension (期限の特例) were notified."""
+    return date_if_sent_expression("extended_on", earlier_extensions=[]), date_if_sent_expression("mass_notified_on")
+
+
 def _cases(years: Collection[int]) -> dict[int, list[Case]]:
     """The requests of each year in the order of their receipt, with their first decisions and no further one."""
     decided = _of_each(Outcome.objects.filter(earlier=None), years, Decided, "kind", "decided_on")
     asked = date_if_sent_expression("asked_on")
     corrections = _of_each(RequestCorrection.objects.all(), years, Correction, asked, "corrected_on")
-    policy = TermPolicy.objects.as_of(OuterRef("received_on")).filter(kind=OuterRef("kind"), counts_first_day=True)
     rows = DisclosureRequest.objects.filter(fiscal_year__in=years).order_by("received_on", "serial")
-    revised = Outcome.objects.standing().filter(case=OuterRef("pk"), leaves_rest=False).exclude(awaits="")
-    rows = rows.annotate(is_open=Q(status=RequestStatus.OPEN) & ~Exists(revised))
+    rows = rows.annotate(is_open=is_undecided())
     found = defaultdict(list)
     for year, pk, is_open, extended_on, mass_notified_on, *facts in rows.values_list(
-        "fiscal_year", "pk", "is_open", date_if_sent_expression("extended_on", earlier_extensions=[]),
-        date_if_sent_expression("mass_notified_on"),
-        "kind", "requester", "is_resident", "received_on", Exists(policy),
+        "fiscal_year", "pk", "is_open", *extension_dates(),
+        "kind", "requester", "is_resident", "received_on", counts_first_day(),
     ):  # fmt: skip
         is_extended = bool(extended_on or mass_notified_on)
         found[year].append(Case(*facts, is_open, is_extended, decided.get(pk, ()), corrections.get(pk, ()), pk))

@@ -43,6 +43,16 @@ class DayBefore(Func):
         return self.as_sql(compiler, connection, template="DATE(%(expressions)s, '-1 day')", **extra)
 
 
+class DayNumber(Func):
+    """A database expression for a date as a count of days, so that a difference of dates is an integer."""
+
+    template = "(%(expressions)s - DATE '1970-01-01')"
+    output_field = IntegerField()
+
+    def as_sqlite(self, compiler: Any, connection: Any, **extra: Any) -> Any:
+        return self.as_sql(compiler, connection, template="CAST(JULIANDAY(%(expressions)s) AS INTEGER)", **extra)
+
+
 class CountOf(Subquery):
     """The number of rows of a queryset, as a column of another query."""
 

@@ -8,6 +8,7 @@ class ReportsConfig(AppConfig):
     verbose_name = "運用状況"
 
     def ready(self) -> None:
+        from nerima_core.common import carried_totals
         from nerima_core.dispatches import kinds
         from nerima_core.exchange import registers
         from nerima_core.history.rechecks import comparisons
@@ -17,6 +18,7 @@ class ReportsConfig(AppConfig):
         from nerima_privacy.reports.demo import load_reports
         from nerima_privacy.reports.models import VisitedDepartment, VisitFinding
         from nerima_privacy.reports.paper_kind import AnnualReports
+        from nerima_privacy.reports.provenance import load_carried_totals
         from nerima_privacy.reports.rechecks import ISSUED_REPORTS
         from nerima_privacy.reports.resources import CARRIED_OVER
         from nerima_privacy.reports.sheets import register_annual_report
@@ -25,6 +27,7 @@ class ReportsConfig(AppConfig):
 
         register_part(load_reports)
         register_annual_report()
+        carried_totals.register_reader(load_carried_totals)
         kinds.register(AnnualReports())
         registers.register(CARRIED_OVER)
         comparisons.register(ISSUED_REPORTS)

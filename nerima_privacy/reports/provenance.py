@@ -151,6 +151,15 @@ class Provenance:
         return register in self.declared and not self.differs(register)
 
 
+def load_carried_totals() -> dict[int, dict[str, int]]:
+    """Return the totals entered from before migration by fiscal year, oldest first, and by the figure's code."""
+    return {row.fiscal_year: _totals_of(row) for row in CarriedOverYear.objects.order_by("fiscal_year")}
+
+
+def _totals_of(row: CarriedOverYear | None) -> dict[str, int]:
+    return {code: number for code in CARRIED_FIGURES if (number := getattr(row, code, None)) is not None}
+
+
 class Declarations:
     """The totals entered from before migration, and the years from which each register is declared complete.
 
@@ -175,6 +184,6 @@ class Declarations:
         If the year's table of incidents (年度の表) has been issued, the incident register counts as complete.
         """
         row = self.carried.get(year)
-        figures = {code: number for code in CARRIED_FIGURES if (number := getattr(row, code, None)) is not None}
+        figures = _totals_of(row)
         trusted = self._presumed | ({ReportedRegister.INCIDENTS} if has_issued_table else set())
         return Provenance(counted, figures, row.source if row and figures else "", self.declared(year), trusted)

@@ -12,6 +12,7 @@ from disclosures.requesters.views.reading import opened
 from incidents.cases.forms.case import ReportIncidentForm
 from incidents.cases.views.relations import LinkIncidentView
 from incidents.models import Incident
+from nerima_core.common.expressions import DayNumber
 from nerima_core.common.wareki import format_date
 from nerima_core.history.casekeys import WardKeyMissing
 from nerima_core.history.errors import StaleEdit
@@ -56,6 +57,7 @@ class ComplaintListView(ListView):
         Column("回答・終了した日", "closed_on", DATE),
         Column("結果", "get_result_display"),
         extra_column("年度", "received_on", ColumnKind.YEAR),
+        extra_column("回答・終了までの日数", DayNumber("closed_on") - DayNumber("received_on"), ColumnKind.NUMBER),
     ]
     department = "department"
     filters = [ChipFilter("status", choices=[(ComplaintStatus.OPEN, ComplaintStatus.OPEN.label)])]

@@ -2,9 +2,11 @@
 
 from datetime import date
 from functools import partial
+from io import BytesIO
 
 import pytest
 from django.urls import reverse
+from openpyxl import load_workbook
 
 from disclosures.kinds import RequestKind
 from disclosures.models import (
@@ -15,15 +17,19 @@ from disclosures.models import (
     Execution,
     Outcome,
     Referral,
+    RequestCorrection,
     TermPolicy,
 )
 from disclosures.statistics.behind import Figure, requests_behind
 from disclosures.statistics.breakdowns import breakdowns
 from disclosures.statistics.comparing import Cell
+from disclosures.statistics.counting import handled
+from disclosures.statistics.reading import bases_of
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.bench.timing import statements
 from nerima_privacy.bench.visitors import Visitor
+from nerima_privacy.reports.models import CarriedOverYear
 from tests.disclosures.factories import received, reference, requester_kind
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory, person
@@ -31,7 +37,7 @@ from tests.wards import shared
 from tests.web.test_exports import exported
 
 pytestmark = pytest.mark.django_db
-MOST = 16  # who looks and what they may, the figures of two years, and five for the breakdowns
+MOST = 17  # who looks and what they may, the figures of two years, the 移行値, and five for the breakdowns
 URL = f"{reverse('request_figures')}?year=2024"
 
 
@@ -149,6 +155,42 @@ def test_requests_are_broken_down_by_month_organ_and_kind_of_requester():
     assert shown(signed_in(Role.OFFICE).get(URL), "表2")["一部訂正"] == [(1, "―")]
 
 
+@pytest.mark.both_engines
+@pytest.mark.parametrize("counted_by", ["request", "outcome"])
+def test_the_lists_columns_agree_with_the_tables(office, counted_by):
+    reference(CountingPolicy, counted_by=counted_by)
+    mixed, late = decided("full"), decided("absent", days=90)
+    Outcome(case=mixed, kind="refused", decided_on=date(2024, 6, 20)).save_as(SYSTEM, action="load_demo")
+    days = {"asked_on": date(2024, 6, 5), "due_on": date(2024, 6, 9), "corrected_on": date(2024, 6, 8)}
+    RequestCorrection(case=mixed, **days).save_as(SYSTEM, action="load_demo")
+    decided("withdrawn")
+    received()
+
+    def listed(**conditions):
+        return {row.pk for row in office.get(reverse("request_list"), conditions).context["rows"]}
+
+    for code in ("full", "partial", "refused", "absent", "withdrawn", "pending"):
+        assert listed(**{"f.決定の内容": code}) == set(requests_behind(Figure(2024, "outcomes", code))), code
+    assert listed(**{"f.期限の遵守": "late"}) == {late.pk}
+    table = office.get(reverse("request_list"), {"columns": "決定までの日数", "format": "json"}).json()
+    counted = {case.pk: handled(case, "request") for case in bases_of(2024)[2024].cases}
+    found = {row["番号"]: row["決定までの日数"] for row in table["rows"]}
+    assert [found[case.number] for case in (mixed, late)] == [str(counted[case.pk][0].days) for case in (mixed, late)]
+
+
+def test_totals_from_before_the_move_are_last_years_figures_and_are_named_on_the_lists(office):
+    decided("full")
+    CarriedOverYear(fiscal_year=2023, requests=126, incidents=9).save_as(SYSTEM, action="load_demo")
+    assert shown(office.get(URL), "表1")["合計"] == [(1, "―"), (1, "−125")]
+    book = load_workbook(BytesIO(office.get(f"{URL}&export=xlsx").getvalue()))
+    assert ("年度", "令和6年度") in list(book["出力条件"].values)
+    assert "令和5年度（126件）の開示等請求" in office.get(reverse("request_list")).text
+    page = office.get(reverse("incident_list"))
+    assert "令和5年度（9件）の事故" in page.text
+    assert "移行値" in dict(page.context["view"].get_conditions())["注"]
+    assert "令和5年度の事故" in signed_in(Role.CLERK).get(reverse("incident_list")).text
+
+
 class TestTwoYears:
     _rows, cases = shared(four_requests, scope="class")
 
@@ -199,7 +241,8 @@ class TestTwoYears:
         assert ["表3 諾否の決定に要した期間", "", "合計", "件数 (件)", "3", "1"] in table
         assert ["月別の状況", "開示請求", "6月", "請求件数 (件)", "3", "1"] in table
         assert ["実施機関別の状況", "開示請求", "所管課への照会なし", "全部開示 (件)", "1", "0"] in table
-        assert table[-1] == ["請求者の区分別の状況", "", "合計", "費用 (円)", "0", "0"]
+        assert table[-1] == ["請求者の区分別の状況", "", "合計", "費用 (円)", "", ""]  # disclosed, but not recorded
+        assert ["月別の状況", "全種類の合計", "6月", "請求件数 (件)", "3", "1"] in table
 
     def test_the_page_asks_as_much_for_many_requests_as_for_few(self):
         office = Visitor(person(Role.OFFICE))

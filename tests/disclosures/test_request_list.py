@@ -111,7 +111,7 @@ def test_many_requests_ask_for_no_more_than_one_does():
     for _ in range(3):
         referred(received(), section)
     assert counted() == few
-    assert max(map(max, few)) <= 8
+    assert max(map(max, few)) <= 9  # one of them reads the 移行値
 
 
 def test_the_list_and_its_file_agree():

@@ -95,7 +95,7 @@ def test_three_pages_of_cases_ask_for_no_more_than_one_does(cause):
     add(120)
     now = counted()
     assert [row[:3] for row in now] == [row[:3] for row in few]
-    assert max(map(max, now)) <= 7  # two of them: the departments and the figures of a page of cases
+    assert max(map(max, now)) <= 8  # three of them: the 移行値, and the departments and figures of a page
 
 
 def test_all_pages_together_hold_each_case_once_the_newest_first(many, office):

@@ -19,13 +19,14 @@ from disclosures.deadlines.terms import STATUTORY_MAXIMUM
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, Execution, Method, Referral, RequestStatus
 from disclosures.statistics.behind import Figure, requests_behind
+from disclosures.statistics.columns import decision_columns
 from nerima_core.common.expressions import FirstDayOfFiscalYear
 from nerima_core.common.paging import ListPage, page_of
 from nerima_core.organization import rules
 from nerima_core.organization.models import Department
+from nerima_core.web.carried_lists import PartlyCarriedListView
 from nerima_core.web.columns import Column, ColumnKind, days_left_column, extra_column, field_columns, state_column
 from nerima_core.web.filters import LinkFilter, ParameterFilter, SearchFilter, SelectFilter, YearParameter
-from nerima_core.web.lists import ListView
 from nerima_core.web.routes import link_to
 
 
@@ -66,7 +67,7 @@ def _execution_columns() -> list[Column]:
     ]
 
 
-class RequestListView(ListView):
+class RequestListView(PartlyCarriedListView):
     """Those received by the 基準日, in the state of that day."""
 
     template_name = "disclosures/request_list.html"
@@ -74,6 +75,7 @@ class RequestListView(ListView):
     caption = "開示等請求の一覧。決定の期限の近い順。"
     queryset = DisclosureRequest.objects.all()
     has_as_of = True
+    carried_figure = "requests"
     only = ["fiscal_year", "serial", "kind", "received_on", "status", "erased_on", "due_on"]
     create = ("receive_request", "請求を受付")
     filters = [
@@ -86,6 +88,7 @@ class RequestListView(ListView):
     ]
 
     def get_columns(self) -> list[Column]:
+        sees_outcomes = rules.may(self.user, "view_request_outcome")
         return [
             Column("番号", "number", "nowrap", link=link_to("view_disclosurerequest"), **number_options()),
             Column("種類", "get_kind_display", "nowrap"),
@@ -97,7 +100,7 @@ class RequestListView(ListView):
             Column("期限の根拠", _basis, "nowrap", plain=_basis, kind=ColumnKind.TEXT),
             extra_column("年度", FirstDayOfFiscalYear("fiscal_year"), ColumnKind.YEAR),
             *field_columns(DisclosureRequest, "requester_kind", "intake"),
-            *(_execution_columns() if rules.may(self.user, "view_request_outcome") else []),
+            *([*decision_columns(self.day), *_execution_columns()] if sees_outcomes else []),
         ]
 
     def running_until(self, row: Any) -> date | None:

@@ -45,7 +45,7 @@ EXTRA = [
     extra_column("筆頭の所管課", full_name_of(DEPARTMENT), ColumnKind.CHOICE),
     extra_column("原因の分類", "cause_code__name", ColumnKind.CHOICE, group="内容"),
     extra_column("相手方", "partner__name", ColumnKind.CHOICE, group="内容"),
-    *field_columns(Incident, "channel", "recipient", "recovery", "secondary_damage", group="内容"),
+    *field_columns(Incident, "cause", "channel", "recipient", "recovery", "secondary_damage", group="内容"),
     *field_columns(Incident, "has_special_care", "has_my_number", "data_items", group="個人情報"),
-    *field_columns(Incident, "noticed_on", "publication", "published_on", group="対応"),
+    *field_columns(Incident, "noticed_on", "is_serious", "publication", "published_on", group="対応"),
 ]

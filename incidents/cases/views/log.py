@@ -20,12 +20,13 @@ from incidents.cases.views.answering import (
     TITLE_COLUMN,
 )
 from incidents.cases.views.columns import DEPARTMENT, EXTRA
+from incidents.cases.views.duty_columns import duty_columns
 from incidents.models import Incident
 from nerima_core.common.paging import ListPage, page_of
 from nerima_core.organization import rules
+from nerima_core.web.carried_lists import PartlyCarriedListView
 from nerima_core.web.columns import Column, ColumnKind, state_column
 from nerima_core.web.filters import SearchFilter
-from nerima_core.web.lists import ListView
 
 # What the list leads to, for whoever may.
 _PAGES = ("incident_year", "publish_batch")
@@ -34,7 +35,7 @@ _COUNTS = COUNTS.values_list("incident_id", *Figure._fields, named=True)
 _AT_ONCE = 2000  # cases whose parts one statement reads
 
 
-class IncidentListView(ListView):
+class IncidentListView(PartlyCarriedListView):
     """Beside its columns' conditions it takes those of incidents.narrowing, which the figures link to."""
 
     template_name = "incidents/incident_list.html"
@@ -56,7 +57,11 @@ class IncidentListView(ListView):
     department = DEPARTMENT
     filters = [SearchFilter(label="件名、内容、原因、所管、経緯などで検索")]
     has_as_of = True
+    carried_figure = "incidents"
     create = ("report_incident", "事故を報告")
+
+    def get_columns(self) -> list[Column]:
+        return [*self.columns, *duty_columns(self.day)]
 
     @cached_property
     def wanted(self) -> dict[str, str]:

@@ -8,9 +8,10 @@ from django.shortcuts import render
 from django.utils import timezone
 from django.views.decorators.http import require_GET
 
+from nerima_core.common.expressions import FirstDayOfFiscalYear
 from nerima_core.organization import rules
 from nerima_core.organization.models.departments import with_predecessors
-from nerima_core.web.columns import DATE, Column, state_column
+from nerima_core.web.columns import DATE, Column, ColumnKind, extra_column, field_columns, state_column
 from nerima_core.web.filters import ChipFilter, DayParameter
 from nerima_core.web.forms import ReasonForm
 from nerima_core.web.linked_counts import SECTION, overdue_before
@@ -54,6 +55,8 @@ class FindingListView(ListView):
         Column("改善の期限", "due_on", DATE),
         Column("改善した日", "improved_on", DATE),
         state_column(),
+        extra_column("年度", FirstDayOfFiscalYear("audit__fiscal_year"), ColumnKind.YEAR),
+        *field_columns(AuditFinding, "improvement"),
     ]
     department = "audit__department"
     filters = [

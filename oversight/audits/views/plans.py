@@ -13,7 +13,7 @@ from nerima_core.common.paging import ListPage
 from nerima_core.common.tables.numeric_cells import FigureText
 from nerima_core.common.text import parse_pk
 from nerima_core.organization import rules
-from nerima_core.web.columns import DATE, Column, state_column
+from nerima_core.web.columns import DATE, Column, field_columns, state_column
 from nerima_core.web.filters import SelectFilter
 from nerima_core.web.forms import ReasonForm, textarea_field
 from nerima_core.web.lists import ListView
@@ -63,6 +63,7 @@ class AuditListView(ListView):
         Column("監査員", lambda row: "、".join(map(str, row.team))),
         Column("指摘事項", outcome_words, "nowrap", html=_outcome_cell),
         replace(state_column(), export_value=_released_state),
+        *field_columns(Audit, "kind", "with_security"),
     ]
     department = "department"
     filters = [SelectFilter("year", "年度")]

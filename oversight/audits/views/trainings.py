@@ -34,6 +34,8 @@ class TrainingListView(ListView):
         Column("対象", "whom"),
         Column("参加した人数", "turnout", "nowrap", export_value=lambda row: FigureText(row.turnout)),
         extra_column("年度", "held_on", ColumnKind.YEAR),
+        extra_column("参加者数", "attended", ColumnKind.NUMBER, unknown=(None,)),
+        extra_column("対象者数", "invited", ColumnKind.NUMBER, unknown=(None,)),
     ]
     department = "department"
     filters = [

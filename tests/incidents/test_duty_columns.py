@@ -1,0 +1,33 @@
+"""The incident list's columns on the report to the Commission and the notice to the persons concerned."""
+
+from datetime import date
+
+import pytest
+from django.urls import reverse
+
+from incidents.models import StatementKind
+from nerima_core.organization.models import Role
+from tests.incidents.factories import answered, known, sent
+from tests.incidents.pages import signed_in
+
+pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
+DAY = date(2024, 5, 13)
+
+
+def test_the_list_tells_what_was_owed_and_what_was_sent():
+    known(title="未判定")
+    known("R2.5.11", title="古い")
+    answered(known(title="不要"), DAY)
+    answered(known(title="番号", has_my_number=True), DAY)
+    answered(known(title="必要"), DAY, rule43_4="yes")
+    sent(answered(known(title="済"), DAY, rule43_4="yes"), StatementKind.PROMPT, DAY, "act")
+    columns = ["委員会への報告", "本人への通知"]
+    rows = signed_in(Role.OFFICE).get(reverse("incident_list"), {"columns": columns, "format": "json"}).json()["rows"]
+    assert {title: states for title, *states in map(dict.values, rows)} == {
+        "未判定": ["未確認", "未確認"],
+        "古い": ["施行前", "施行前"],
+        "不要": ["報告不要", "通知義務なし"],
+        "番号": ["報告が必要（未報告）", "通知義務なし"],
+        "必要": ["報告が必要（未報告）", "通知が必要（未通知）"],
+        "済": ["報告済", "通知が必要（未通知）"],
+    }

@@ -86,7 +86,7 @@ def _results(day: date) -> Case:
         When(has(*SHOWN) & has(*WITHHELD), then=Value(OutcomeKind.PARTIAL.value)),
         *(When(has(kind), then=Value(kind.value)) for kind in PRECEDENCE),
     )
-    one = Subquery(outcomes.annotate(text=combined).values("text"))
+    result = Subquery(outcomes.annotate(text=combined).values("text"))
     each = Subquery(outcomes.annotate(text=StringAgg("kind", Value('","'))).values("text"), output_field=CharField())
     policies = CountingPolicy.objects.as_of(FirstDayOfFiscalYear(OuterRef("fiscal_year")))
     is_by_request = Exact(Subquery(policies.reverse().values("counted_by")[:1]), CountedBy.REQUEST.value)
@@ -95,7 +95,7 @@ def _results(day: date) -> Case:
     return Case(
         When(is_pending & Q(is_by_request | ~is_decided), then=as_list(Value(PENDING))),
         When(~is_decided, then=Value("")),
-        When(is_by_request, then=as_list(one)),
+        When(is_by_request, then=as_list(result)),
         When(is_pending, then=as_list(Concat(each, Value(f'","{PENDING}'), output_field=CharField()))),
         default=as_list(each),
         output_field=CharField(),

@@ -30,7 +30,4 @@ def describe_gap(code: str, noun: str, *, with_numbers: bool) -> str:
     ]
     if not years:
         return ""
-    return (
-        f"{'、'.join(years)}の{noun}は、年度の合計を移行値として登録しています。"
-        f"1件ずつ登録していない{noun}は、この一覧と集計に含まれません。"
-    )
+    return f"{'、'.join(years)}の{noun}は、合計だけの移行値です。個別に登録したもの以外は、この一覧にありません。"

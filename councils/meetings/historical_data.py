@@ -12,6 +12,7 @@ from councils.models import AgendaItem, Amendment, Body, ComparedProvision, Meet
 from nerima_core.history.point_in_time import tables_at
 from nerima_core.organization.models import Department
 from nerima_core.printing.text_diff import IGNORES_MOVES
+from registry.records.proposals.presenting import DATES_EVERY_BASELINE
 
 OVER = (MeetingStatus.CLOSED, MeetingStatus.CANCELLED)
 
@@ -55,5 +56,9 @@ def as_held(meeting: Meeting) -> Iterator[Meeting]:
         return
     sources: list[type[Model]] = [Department, Body, Amendment, ComparedProvision]
     sources += apps.get_app_config("records").get_models()
-    with tables_at(moment, sources, subject=meeting), IGNORES_MOVES.set(not meeting.marks_moves):
+    with (
+        tables_at(moment, sources, subject=meeting),
+        IGNORES_MOVES.set(not meeting.marks_moves),
+        DATES_EVERY_BASELINE.set(not meeting.lists_pages),
+    ):
         yield Meeting.objects.select_related("body", "term").get(pk=meeting.pk)

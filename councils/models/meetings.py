@@ -73,7 +73,8 @@ class Meeting(CountedSaves, TrackedModel, HasPage):
     lacked_quorum = models.BooleanField("流会", default=False)
     # False if it was held under an earlier release, so that its packet is reprinted as the members had it.
     marks_moves = models.BooleanField("移動した項目の表示", default=True, editable=False)
-    # False if it was held under an earlier release, whose 次第 gave no page numbers.
+    # False if it was held under an earlier release, whose 次第 gave no page numbers. The change notes of its records
+    # then keep that release's wording too.
     lists_pages = models.BooleanField("次第へのページの記載", default=True, editable=False)
     convened_on = models.DateField("開催通知の日", null=True, blank=True)
     cancel_reason = models.TextField("中止の理由", blank=True, validators=[reason_text])

@@ -125,8 +125,10 @@ def test_a_moved_item_is_listed_and_marked_but_not_in_the_packet_of_a_meeting_of
     assert "に追加：病歴（記載箇所の移動）" in pages(held)[1]
     assert "病歴" in bold_words(packet(held), page=3)
 
-    held.marks_moves = False
-    assert "病歴" not in pages(held)[1]
+    held.marks_moves = held.lists_pages = False
+    reprinted = pages(held)
+    assert "病歴" not in reprinted[1]
+    assert "から効力のある記録票の内容からの変更箇所" in "".join(reprinted)
     assert "病歴" not in bold_words(packet(held), page=3)
 
 

@@ -1,6 +1,7 @@
 """見せかた: what pages show of a file and its sheets, gathered for the templates."""
 
 from collections.abc import Iterable, Mapping
+from contextvars import ContextVar
 from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
@@ -25,6 +26,9 @@ from registry.records.sheets.kinds import RecordKind, kind_of
 from registry.records.sheets.sharing import number_of
 from registry.records.sheets.values import partner_start, written
 from registry.records.states import Status
+
+# Set while reprinting the packet of a meeting held under an earlier release, which named every baseline by its day.
+DATES_EVERY_BASELINE: ContextVar[bool] = ContextVar("dates_every_baseline", default=False)
 
 
 @dataclass(frozen=True)
@@ -161,7 +165,8 @@ def baseline_of(before: RecordVersion | None, change: RecordVersion) -> Mapping[
     if before is None:
         return None
     since = f"{format_date(before.valid_from)}から効力のある" if before.valid_from else "変更前の"
-    if before.valid_from and before.valid_from == kind_of(change).period(change)[0]:
+    is_never_in_force = before.valid_from and before.valid_from == kind_of(change).period(change)[0]
+    if is_never_in_force and not DATES_EVERY_BASELINE.get():
         since = "受理済みの"
     note = f"※太ゴシック(下線)が、{since}記録票の内容からの変更箇所"
     return {**sheets.get(kind_of(before).sheet_code).values(before), "change_note": note}

@@ -21,6 +21,7 @@ from registry.records.models import (
     Survey,
     SurveySheet,
 )
+from registry.records.models.partners import CONTACT_FIELDS
 from registry.records.proposals.views.lists import ProposalListView
 from registry.records.register.admin_filters import filters_of
 from registry.records.register.views.record_columns import COLUMNS
@@ -71,6 +72,10 @@ class PartnerAdmin(RegisterAdminMixin, ListAdmin):
 
     register, columns, list_select_related = "partners", PartnerListView.columns, ["successor"]
     list_filter = [SectionFilter]
+
+    def lookup_allowed(self, lookup: str, value: str, request: HttpRequest) -> bool:
+        """Reject a filter on the contact for incidents, because its results would give the hidden value away."""
+        return lookup.split("__")[0] not in CONTACT_FIELDS and super().lookup_allowed(lookup, value, request)
 
     def rows_of(self, departments: set[int]) -> Q:
         condition = Q()

@@ -18,6 +18,7 @@ from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.records.contracts.services import partners, successions
 from registry.records.models import Partner
+from registry.records.register.companies import company_url
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION
 from tests.incidents.factories import reported
 from tests.incidents.pages import signed_in
@@ -97,6 +98,11 @@ def test_a_name_opens_its_company_also_if_only_a_subcontractor_has_it_and_merger
     assert [len(rows_of(office, one.get_absolute_url())) for one in (former, heir)] == [6, 6]
 
 
+@pytest.mark.parametrize("name", ["..", "甲/../../乙", "甲/./乙"])
+def test_a_name_that_a_browser_would_read_as_a_relative_path_gets_no_link(name):
+    assert company_url(name) == ""
+
+
 def test_only_the_office_and_the_departments_in_the_table_read_and_change_the_contact(records):
     partner, today = records["own"].partner, date(2022, 6, 30)
     stranger = person(Role.CLERK, records["other"].owner)
@@ -115,6 +121,8 @@ def test_only_the_office_and_the_departments_in_the_table_read_and_change_the_co
     clients = [signed_in(*reader) for reader in readers]
     seen = [[any(text in client.get(url).text for text in CONTACT.values()) for url in urls] for client in clients]
     assert seen == [[True, True, False], [True, True, False], [False] * 3, [False] * 3]
+    in_admin = reverse("admin:records_partner_changelist")
+    assert clients[-1].get(in_admin, {"contact_telephone__startswith": "03"}).status_code == 400
     partner = Partner.objects.get(pk=partner.pk)
     partners.edit_partner(partner, values={"note": "見本"}, lock=partner.lock, on=today, actor=stranger)
     assert Partner.objects.values(*CONTACT).get(pk=partner.pk) == CONTACT

@@ -99,7 +99,11 @@ def company_url(company: Partner | str) -> str:
     """Return the URL of a company's page, or "" for a name that no URL can carry."""
     if isinstance(company, Partner):
         return company.get_absolute_url()
-    return reverse("view_partner_name", args=[name]) if (name := " ".join(company.split())).strip(".") else ""
+    name = " ".join(company.split())
+    # A browser resolves "." and ".." between slashes, and would open another page.
+    if not name.strip(".") or not {".", ".."}.isdisjoint(name.split("/")):
+        return ""
+    return reverse("view_partner_name", args=[name])
 
 
 def partner_url(record: RecordVersion) -> str:

@@ -8,6 +8,7 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
 
+from nerima_core.common import municipality
 from nerima_core.common.wareki import PartialDate
 from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import SYSTEM
@@ -24,6 +25,7 @@ from registry.records.register.yearly_sheets import next_period, sheets_of
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, PROVISION
 from tests.home.dashboards import tasks
 from tests.organization.factories import person
+from tests.organization.test_features import switch_off
 from tests.records import factories as made
 from tests.records.contracts import LAST, NEXT, approve_as_shown
 from tests.records.test_filings import press
@@ -64,6 +66,12 @@ def build():
 
 
 _rows, ward = shared(build)
+
+
+def test_a_sheet_is_not_offered_while_its_module_is_off(ward):
+    switch_off("provision")
+    with municipality.cache_scope(reads_on_demand=True):
+        assert sheets_of(ward.department, TODAY) == [ward.use]
 
 
 def requested(ward, choices):

@@ -81,7 +81,7 @@ def _cleaned(field: CustomField, value: object) -> Value:
 
 
 def required_fields(version: Version) -> list[CustomField]:
-    """Return the custom fields that must be filled in on this version of an activity or personal data file.
+    """Return the custom fields that must be filled in on this version of an activity, a file or a record.
 
     Only a first version that is not yet registered has any, so that a required field never blocks a change to an older
     entry.

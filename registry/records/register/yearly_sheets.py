@@ -9,6 +9,7 @@ from typing import cast
 
 from django.db.models import Exists, OuterRef, Q
 
+from nerima_core.organization import features
 from nerima_core.organization.models import Department
 from nerima_core.organization.models.departments import with_predecessors
 from registry.records.models import EndingAnswer, PeriodEnd, RecordVersion, RenewalBatch, RenewalSheetLine
@@ -34,11 +35,12 @@ def is_offered(record: RecordVersion, day: date) -> bool:
 def sheets_of(department: Department, day: date) -> list[RecordVersion]:
     """Return the yearly uses and provisions that are due in the department, or in those whose work it took over.
 
-    One is left out if a change or an end was filed for it, it was said to end, its activity is abolished, or its
-    provider withdrew the consent.
+    One is left out if a change or an end was filed for it, it was said to end, its activity is abolished, its
+    provider withdrew the consent, or the module of its kind is switched off.
     """
     departments = with_predecessors([department.pk], day=day)
-    due = [record for kind in YEARLY_KINDS for record in _due(kind, departments, day)]
+    kinds = [kind for kind in YEARLY_KINDS if features.is_on(kind.code)]
+    due = [record for kind in kinds for record in _due(kind, departments, day)]
     return sorted(due, key=lambda record: (record.valid_to, record.activity_number, record.pk))
 
 

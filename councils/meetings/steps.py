@@ -204,7 +204,7 @@ class MeetingSteps:
         pdf = reverse("download_file", args=[made.file_id])
         if self.outdated or is_outdated(made):
             card = self._packet_to_make("資料一式を再作成", "")
-            links = [StepLink("変更前のPDF", pdf), *self._later_papers(made)]
+            links = [StepLink("変更前のPDF", pdf), *self._later_papers(made), *card.step.links]
             step = replace(card.step, note=OUTDATED + card.step.note, links=links)
             return replace(card, step=step)
         binding = "両面印刷用、" if made.is_double_sided else ""
@@ -223,7 +223,9 @@ class MeetingSteps:
         settling = stages(_PACKET_STAGES, "確定")
         if not self.lines:
             return Card(Step(_PACKET, note="議題を追加すると、資料が入ります。"), gathering)
-        step = Step(_PACKET, optional=self.has_opened, links=[StepLink("現在の内容を確認", self._url("print_packet"))])
+        preview = self._url("print_packet")
+        links = [StepLink("現在の内容を確認", f"{preview}?sides=1"), StepLink("両面印刷用で確認", f"{preview}?sides=2")]
+        step = Step(_PACKET, optional=self.has_opened, links=links)
         job = distributing.latest_job(self.meeting)
         if job is not None and job.is_unfinished:
             return Card(Step(_PACKET, note="作成中です。完了すると、ここにPDFを表示します。"), settling, "making")

@@ -74,11 +74,11 @@ def test_a_choice_left_open_prints_nothing_passes_no_check_and_is_asked_for_a_pa
     assert "再委託" in [answer.label for answer in checks.reading.unconfirmed]
 
     paper = client.get(reverse("create_paper", args=[proposal.pk]))
-    assert "システムが停止したときは" in paper.text
+    assert paper.text.count("停止時の対応") == 1
     (url,) = html.fromstring(paper.text).xpath("//a[.='先に質問に回答する']/@href")
     assert html.fromstring(client.get(url).text).xpath("//details[@open]//*[@name='outage']")
     assert send(client, url, outage="paper")["Location"] == reverse("create_paper", args=[proposal.pk])
-    assert "システムが停止したときは" not in client.get(reverse("create_paper", args=[proposal.pk])).text
+    assert "停止時の対応" not in client.get(reverse("create_paper", args=[proposal.pk])).text
 
 
 def test_a_cell_that_the_choices_fill_needs_one_answer(client, activities):

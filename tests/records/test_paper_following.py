@@ -12,11 +12,14 @@ from councils.papers import packet as council
 from councils.papers.proposal_papers import add_filing_papers
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
+from registry.records.filings.links import question_url
 from registry.records.models import Paper
 from registry.records.papers.flow_figure import Move, lay_out, moves_of
 from registry.records.papers.packet import packet_parts
 from registry.records.papers.services import papers
 from registry.records.papers.services.papers import PaperEntry
+from registry.records.papers.titles import paper_title
+from registry.records.proposals.forms.steps import AcceptForm
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
 from registry.records.states import Status
 from tests.councils.sittings import sitting
@@ -198,6 +201,69 @@ def test_sheets_with_the_same_steps_share_one_page(paper):
     first, second = (html for title, html in parts(paper) if title == "システム構成図")
     assert "に関する業務、軽自動車税に関する業務）" in first
     assert "（国民健康保険に関する業務）" in second
+
+
+def test_steps_entered_from_the_paper_reach_the_sheets_of_its_partner_and_return_to_it(paper, client):
+    add_sheet(paper.proposal, LINKAGE, activity_name="軽自動車税に関する業務")
+    add_sheet(paper.proposal, LINKAGE, activity_name="国民健康保険に関する業務", partner_name="ほかの会社")
+    url, _ = editor(client, paper)
+    flow_url = client.get(url).context["flow_url"]
+    data = {"lock": paper.proposal.records()[0].lock, "flow_steps.step": ["送信する。"]}
+    assert client.post(flow_url, data)["Location"] == url
+    assert [len(record.flow_steps) for record in paper.proposal.records()] == [1, 1, 0]
+
+
+def test_the_route_is_asked_once_for_the_sheets_of_one_partner(paper):
+    add_sheet(paper.proposal, LINKAGE, activity_name="軽自動車税に関する業務")
+    add_sheet(paper.proposal, LINKAGE, activity_name="国民健康保険に関する業務", partner_name="ほかの会社")
+    records = paper.proposal.records()
+    for record in records:
+        record.proposal.form_date = SUBMITTED_ON.replace(year=2024)
+    form = AcceptForm(records=records, labels="ABC")
+    assert [row.label for row in form.rows] == ["A　ほか1枚", "C"]
+    form.cleaned_data = {form.rows[0].field.name: "report", form.rows[1].field.name: "notification"}
+    assert list(form._routes().values()) == ["report", "report", "notification"]
+
+
+def test_a_long_answer_and_the_count_reach_the_paper(paper, client):
+    rule = "調査依頼ファイルの送信日から60日で削除する。" * 6
+    change_sheet(paper, volume="年間延べ25万件")
+    editor(client, paper)
+    record = the_record(paper.proposal)
+    data = {"lock": record.lock, "erasure": "other", "erasure_other": rule, "linkage_form": record.linkage_form}
+    client.post(question_url(record, question="erasure"), data)
+    assert rule in texts_of(paper)["protection"]
+    assert texts_of(paper)["outline"].endswith("\n対象は、年間延べ25万件である。")
+
+
+def test_a_document_of_a_new_partner_is_named_and_then_gets_its_content(paper, client):
+    change_sheet(paper, partner_name="見本商事")
+    url, _ = editor(client, paper)
+    adding = reverse("attach_policies", args=[paper.pk])
+    data = {field.name: field.value() for field in client.get(adding).context["form"]}
+    assert client.post(adding, data | {"other_name": "・"}).status_code == 422
+    filling = client.post(adding, data)["Location"]
+    attachment = client.get(filling).context["attachment"]
+    assert (attachment.name.split(), attachment.is_third_party) == (["見本商事", "個人情報保護方針"], True)
+    assert client.post(filling, {"text": "方針の本文", "lock": attachment.lock})["Location"] == url
+    assert "方針の本文" in "".join(html for _, html in parts(paper))
+
+
+def test_the_head_sees_the_figure_and_the_attachments(paper, client):
+    change_sheet(paper, flow_steps=STEPS)
+    write(paper, attachments="・システム構成図\n・見本の方針")
+    proposal = carry_on(paper.proposal, Status.AWAITING_HEAD)
+    client.force_login(person(Role.HEAD, proposal.department))
+    page = client.get(reverse("approve_proposal", args=[proposal.pk]), {"sheet": "2"}).text
+    assert "金融機関" in page.partition("paper-flow")[2]
+    assert proposal.attachments.get(name="見本の方針").get_absolute_url() in page
+
+
+def test_a_generated_title_takes_the_layouts_ending_and_follows_the_proposal(paper):
+    for subject in ("収納業務", "徴収業務"):
+        fresh(paper).proposal.store_as(SYSTEM, action="edit_proposal", title=f"{subject}に係る電算結合")
+        assert fresh(paper).title == f"{subject}に係る\n電子計算組織の結合について"
+    assert paper_title("収納業務に係る外部提供", layout("paper-criterion").wording) == "収納業務に係る外部提供"
 
 
 def test_the_figure_has_a_box_for_each_party_and_an_arrow_for_each_step_that_names_one():

@@ -53,7 +53,7 @@ def test_a_new_paper_says_what_was_entered_and_nothing_else():
     record = made.the_record(made.draft(LINKAGE, linked_on="R9.4.1", linkage_form="通信は暗号化する。"))
     answer(record, logs="monthly", terms="no_contract")
     texts = first_texts(record)
-    assert (texts["outline"], texts["start"]) == (record.purpose, "令和9年4月1日")
+    assert (texts["outline"], texts["start"]) == (record.purpose, "令和9年4月")
     assert texts["attachments"] == "・電算結合記録票"
     assert texts["protection"].startswith("・通信は暗号化する。\n【区が")
     assert "特記事項" not in texts["protection"]

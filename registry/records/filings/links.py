@@ -2,6 +2,7 @@
 
 from django.urls import reverse
 
+from nerima_core.common.text import parse_pk
 from registry.records.models import Paper, Proposal, RecordVersion
 from registry.records.sheets.kinds import kind_of
 from registry.records.states import Status
@@ -22,6 +23,13 @@ def question_url(record: RecordVersion, **query: str) -> str:
         return part_url(record)
     route = "answer_cell" if record.status == Status.DRAFT else "revise_record"
     return reverse(route, args=[kind_of(record), record.pk], query=query)
+
+
+def paper_editor_url(proposal: Proposal, key: str) -> str:
+    """Return the editor's URL of the proposal's paper whose key a request gave as its origin, or "" if it has none."""
+    pk = parse_pk(key)
+    paper = proposal.papers.in_use().filter(pk=pk).first() if pk else None
+    return part_url(paper) if paper else ""
 
 
 def part_url(part: RecordVersion | Paper | Proposal) -> str:

@@ -15,7 +15,9 @@ from registry.records.filings.links import part_url, question_url
 from registry.records.filings.question_groups import SENTENCE_FIELDS, cell_topic, find_topic, query_for
 from registry.records.filings.unprinted import unprinted_lines
 from registry.records.interview.cells import all_questions, cell_of
-from registry.records.models import Paper, RecordVersion
+from registry.records.models import Paper, PaperAttachment, RecordVersion
+from registry.records.papers.figures import screen_address
+from registry.records.papers.flows import FlowPage, flow_pages
 from registry.records.register.superseded import filed_against
 from registry.records.review.commenting import places_of
 from registry.records.review.comparing import differs
@@ -134,7 +136,15 @@ class PaperSheet(FilingSheet):
         self.paper = paper
         self.may_edit = may_edit
         self.label = f"資料「{paper}」"
-        self.pdf_url = reverse("print_paper", args=[paper.pk])
+        self.pdf_url = reverse("print_paper", args=[paper.pk], query={"whole": "1"})
+
+    @cached_property
+    def flows(self) -> list[FlowPage]:
+        return flow_pages(self.paper, screen_address)
+
+    @cached_property
+    def attachments(self) -> list[PaperAttachment]:
+        return list(self.paper.attachments.in_use().select_related("attachment__file"))
 
     def read(self) -> list[SheetLine]:
         editor = part_url(self.paper)

@@ -12,7 +12,6 @@ from registry.records.sheets.kinds import RecordKind
 
 _OTHER = EXTRA_CHOICES[OTHER]
 _NO_ANSWER = {"", "未確認", "不明", answer_columns.NOT_ASKED_LABEL}
-_LONGEST_OTHER = 100  # as on the interview's page
 
 
 class SystemName(Name):
@@ -57,8 +56,8 @@ class AnswerCell(Choices):
             self.question.key == "persons" or (self.question.has_other and text == _OTHER)
         )
         if words := self._own_words(text) or (text if is_free else ""):
-            if len(words) > _LONGEST_OTHER:
-                raise ValueError(f"「{_OTHER}」の内容は、{_LONGEST_OTHER}文字以内にしてください。")
+            if len(words) > self.question.longest_other:
+                raise ValueError(f"「{_OTHER}」の内容は、{self.question.longest_other}文字以内にしてください。")
             return OTHER_TEXT_PREFIX + words
         return str(self.code_of(self.known_word(text, self.knows, draft)))
 

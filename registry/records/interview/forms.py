@@ -9,6 +9,7 @@ from django import forms
 from django.http import QueryDict
 from django.utils import timezone
 
+from nerima_core.web.forms import textarea_widget
 from nerima_core.web.interview import CHIPS, Block
 from registry.activities.custom_fields import values as custom_values
 from registry.activities.custom_fields.forms import add_custom_fields
@@ -279,7 +280,11 @@ class PageForm:
             widget=(forms.CheckboxSelectMultiple if question.multiple else forms.RadioSelect)(CHIPS),
         )
         self.form.fields[f"{question.key}_other"] = forms.CharField(
-            label=f"{question.label}（その他の内容）", required=False, max_length=100, initial=own
+            label=f"{question.label}（その他の内容）",
+            required=False,
+            max_length=question.longest_other,
+            initial=own,
+            widget=textarea_widget(3) if question.takes_sentences else None,
         )
         self.form.optional_notes = self.form.optional_notes | {f"{question.key}_other": "「その他」の場合"}
 

@@ -48,6 +48,16 @@ class Question(interview.Question):
         return {code: label for code, label in labels.items() if self.has_other or code != stored_answers.OTHER}
 
     @property
+    def takes_sentences(self) -> bool:
+        """Whether the text for "other" (その他) becomes a line of a long text, rather than a one-line value."""
+        return bool(self.into) and "contract_method" not in self.into
+
+    @property
+    def longest_other(self) -> int:
+        """The number of characters that the text for "other" (その他) may have."""
+        return 400 if self.takes_sentences else 100
+
+    @property
     def required_kinds(self) -> set[str]:
         """The codes of the kinds of record, such as outsourcing, that an answer to this question can make necessary."""
         return {one.calls_for for one in self.choices.values()} - {""}

@@ -74,7 +74,11 @@ def shares_answer(record: RecordVersion, earlier: RecordVersion, question: Quest
     They do if both are asked it, they concern the same partner, and their answers agree so far. Sheets of one kind must
     also pass `_is_alike`. For the question on the activity, sheets of different kinds may have different partners.
     """
-    if not all(question in questions_of(one) and applies(question, one, ()) for one in (record, earlier)):
+    # The workflow stands on no page of questions, and is shared within one kind only.
+    is_flow = question.key == "flow" and type(record) is type(earlier) and not (record.is_end or earlier.is_end)
+    if not is_flow and not all(
+        question in questions_of(one) and applies(question, one, ()) for one in (record, earlier)
+    ):
         return False
     if type(record) is type(earlier) and not _is_alike(record, earlier, question):
         return False

@@ -90,16 +90,15 @@ def unconfirmed_of(record: RecordVersion, records: Sequence[RecordVersion]) -> l
     return found
 
 
-def skipped_paper_questions(records: Sequence[RecordVersion]) -> list[tuple[str, str, list[Question]]]:
-    """Return (form label, page URL, questions) for each record with skipped questions in a collapsed group.
+def skipped_paper_questions(records: Sequence[RecordVersion]) -> dict[str, str]:
+    """Return the labels of the skipped questions in collapsed groups, each with the first page that asks it.
 
-    The explanatory paper (資料) that accompanies the proposal needs their answers.
+    The explanatory paper (資料) can use their answers, but does not need them.
     """
-    found = []
+    found: dict[str, str] = {}
     for record in records:
-        folds = [group for group in groups()[kind_of(record).code] if group.is_folded]
-        folded = [question for fold in folds for question in fold.questions]
-        left = [question for question in folded if question.answer(record) == [stored_answers.LEFT_OPEN]]
-        if left and not record.is_end:
-            found.append((kind_of(record).label, f"{page_url(record)}?paper=1", left))
+        folds = [group for group in groups()[kind_of(record).code] if group.is_folded and not record.is_end]
+        for question in (question for fold in folds for question in fold.questions):
+            if question.answer(record) == [stored_answers.LEFT_OPEN]:
+                found.setdefault(question.label, f"{page_url(record)}?paper=1")
     return found

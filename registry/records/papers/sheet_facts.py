@@ -1,8 +1,10 @@
 """Words the sections of a paper (資料) that say what the sheets (記録票) of its proposal say."""
 
+import re
 from collections.abc import Mapping, Sequence
 
 from nerima_core.common.row_fields import date_in
+from nerima_core.common.values import counts
 from nerima_core.common.wareki import format_date
 from nerima_core.printing.models import SheetLayout
 from nerima_core.printing.prose.paste_cleanup import clean
@@ -14,6 +16,7 @@ from registry.records.papers.measure_texts import measure_texts
 from registry.records.sheets.kinds import PROVISION, kind_of
 from registry.records.sheets.values import written
 
+_DAY = re.compile(r"(?<=月)\s*\d+\s*日(?:から)?$", re.MULTILINE)
 _START = ("changed_on", "linked_on", "period_from", "continues_from")
 # Maps a section's key to the fields that may supply its text. The first one that a sheet has filled in is used.
 _FIELDS = {
@@ -47,6 +50,8 @@ def sheet_texts(layout: SheetLayout, proposal: Proposal, records: Sequence[Recor
         key = section["key"]
         if not section.get("default") and (key in _FOLLOWING or section.get("fill")):
             found[key] = text_from_sheets(key, section.get("starter", ""), layout.code, records) or texts[key]
+            if section["heading"].endswith("年月"):
+                found[key] = "\n".join(dict.fromkeys(_DAY.sub("", found[key]).split("\n")))
     own_sheets = [record for record in records if kind_of(record).code in layout.code]
     found |= measure_texts(layout.wording, texts, own_sheets)
     return {key: clean(text) for key, text in found.items()}
@@ -70,6 +75,8 @@ def text_from_sheets(key: str, starter: str, layout_code: str, records: Sequence
         parts = ["\n".join(dict.fromkeys(filter(None, used)))]
     elif key == "reason" and "criterion" in layout_code and not starter:
         parts = ["\n".join(dict.fromkeys(line for sheet in sheets for line in _reason_lines(sheet) if line))]
+    elif key == "outline":
+        parts = ["\n".join(filter(None, [parts[0], _volume_sentence(sheets)]))]
     elif key == "method":
         parts = ["\n".join(dict.fromkeys(filter(None, map(_use_forms, sheets))))]
     elif key == "partner":
@@ -86,6 +93,13 @@ def text_from_sheets(key: str, starter: str, layout_code: str, records: Sequence
     if not any(parts) or len(headings) not in (0, len(parts)):
         return ""
     return "\n".join(f"{heading}\n{part}" for heading, part in zip(headings, parts, strict=False)) or parts[0]
+
+
+def _volume_sentence(sheets: Sequence[RecordVersion]) -> str:
+    """Return a sentence with the sheets' count (件数・人数), or "" unless it is known and they agree on it."""
+    volumes = {getattr(sheet, "volume", "").strip().removesuffix("。") for sheet in sheets}
+    volume = volumes.pop() if len(volumes) == 1 else ""
+    return f"対象は、{volume}である。" if volume and volume not in counts.UNKNOWN else ""
 
 
 def _dates_text(sheet: RecordVersion, key: str) -> str:

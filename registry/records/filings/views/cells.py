@@ -1,5 +1,6 @@
 """Views for a draft's sheet: open or remove it, discard unsaved text, edit one cell, and reply to a comment."""
 
+from functools import cached_property
 from typing import cast
 
 from django.contrib import messages
@@ -22,7 +23,7 @@ from registry.records.filings import services
 from registry.records.filings.comments import place_comments
 from registry.records.filings.forms import CellForm
 from registry.records.filings.legacy_buffers import discard_text
-from registry.records.filings.links import sheet_url
+from registry.records.filings.links import paper_editor_url, sheet_url
 from registry.records.filings.question_groups import (
     CHANGE_DAY,
     CHOICE_PREFIX,
@@ -108,7 +109,13 @@ class AnswerCellView(RecordCellView):
     def list_conflicts(self, form: BaseForm, saved: object) -> list[Difference]:
         return self.merge.conflicts or super().list_conflicts(form, saved)
 
+    @cached_property
+    def editor_url(self) -> str:
+        return paper_editor_url(self.object.proposal, self.request.GET.get("paper", ""))
+
     def get_back_url(self) -> str:
+        if self.editor_url:
+            return self.editor_url
         if self.topic is None:
             return sheet_url(self.object)
         return cell_url(self.user, self.object.proposal, self.records.index(self.object) + 1, self.topic.cell)
@@ -140,7 +147,7 @@ class AnswerCellView(RecordCellView):
         announce_added_sheets(request, self.records, records)
         warn_of_duplicates(request, self.records, records)
         warn_of_spare_sheets(request, self.object, records)
-        return self.url_after_saving(self.object, records)
+        return self.editor_url or self.url_after_saving(self.object, records)
 
     def page_context(self, form: BaseForm) -> dict[str, object]:
         code = self.request.GET.get("check")

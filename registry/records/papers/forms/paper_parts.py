@@ -8,13 +8,16 @@ from nerima_core.common.forms import ProjectForm
 from nerima_core.common.validators import text_up_to
 from nerima_core.files.forms import CheckedFileField
 from nerima_core.printing.models import SheetLayout
+from nerima_core.printing.printable_forms import PrintedTextForm
+from nerima_core.printing.prose.paste_cleanup import clean
 from nerima_core.web.forms import textarea_field
 from registry.records.models import Attachment, Checklist, Paper
-from registry.records.models.papers import MAX_ATTACHMENT
+from registry.records.models.papers import MAX_ATTACHMENT, MAX_NAME
 from registry.records.papers.attaching import PURPOSE
 from registry.records.papers.checklists import former_items
+from registry.records.papers.extracting import attachments
 from registry.records.papers.services.paper_parts import Answer
-from registry.records.papers.services.policies import Policy
+from registry.records.papers.services.policies import Policy, usual_policy_name
 
 
 class AttachmentForm(ProjectForm):
@@ -42,10 +45,16 @@ class AttachmentForm(ProjectForm):
         self.order_fields(self.field_order)
 
 
-class PoliciesForm(ProjectForm):
-    """相手方の文書の添付."""
+class PoliciesForm(PrintedTextForm, ProjectForm):
+    """相手方の文書の添付: those in the register of partners are chosen, and any other is named."""
 
-    names = forms.MultipleChoiceField(label="文書", widget=forms.CheckboxSelectMultiple)
+    names = forms.MultipleChoiceField(label="台帳にある文書", widget=forms.CheckboxSelectMultiple, required=False)
+    other_name = forms.CharField(
+        label="台帳にない文書の名称",
+        required=False,
+        max_length=MAX_NAME,
+        help_text="つぎの画面で、ファイルを添付するか、内容を貼り付けます。",
+    )
     lock = forms.IntegerField(label="保存回数", widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, paper: Paper, policies: list[Policy], **kwargs: Any) -> None:
@@ -54,6 +63,22 @@ class PoliciesForm(ProjectForm):
             (policy.name, policy.name if policy.known else f"{policy.name}　— 内容は未入力です") for policy in policies
         ]
         self.fields["lock"].initial = paper.lock
+        if not policies:
+            del self.fields["names"]
+            name = self.fields["other_name"]
+            name.label = "文書の名称"
+            name.required = True
+            name.initial = usual_policy_name(paper.proposal)
+
+    def clean_other_name(self) -> str:
+        """Return the name as it will be read from the paper's list of attachments."""
+        typed = clean(" ".join(self.cleaned_data["other_name"].splitlines())).removeprefix("・")
+        return next((found.name for found in attachments(f"・{typed}")), "") if typed else ""
+
+    def clean(self) -> None:
+        super().clean()
+        if not (self.errors or self.cleaned_data.setdefault("names", []) or self.cleaned_data["other_name"]):
+            self.add_error("other_name", "添付する文書を指定してください。")
 
 
 class ChecklistForm(ProjectForm):

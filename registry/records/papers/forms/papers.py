@@ -23,6 +23,7 @@ from registry.records.papers.services.papers import PaperEntry
 
 _WIDE_LINE = 38  # characters of a line of the editor
 FOLLOWS = "記録票の内容です。書き換えなければ、記録票の変更が反映されます。"
+MEASURES = "回答した措置は、記載済みです。ほかの措置だけを書き足します。書き足す前は、回答の変更が反映されます。"
 
 
 class PaperChoice(forms.ModelChoiceField):
@@ -139,7 +140,8 @@ class PaperForm(PrintedTextForm, ProjectForm):
             label=f"記録票の内容（{text.label}）", required=False, initial=row.sheet_text, widget=forms.HiddenInput
         )
         if row.follows_sheets and row.text and not self.paper.is_supplement:
-            text.help_text = FOLLOWS + text.help_text
+            is_measures = any(section["key"] == key for section in sections_of(self.wording, "measures"))
+            text.help_text = (MEASURES if is_measures else FOLLOWS) + text.help_text
         elif not row.follows_sheets and (row.sheet_text or row.is_outdated):
             self.fields[f"restore_{key}"] = forms.BooleanField(label="記録票の内容に戻す", required=False)
         if row.is_outdated:

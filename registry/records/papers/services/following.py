@@ -18,6 +18,7 @@ from registry.records.papers.layouts import sections_of
 from registry.records.papers.services.papers import keep_rows
 from registry.records.papers.sheet_facts import sheet_texts
 from registry.records.papers.sheets import layout_of
+from registry.records.papers.titles import paper_title
 from registry.records.states import Status
 
 _UNAPPROVED = (Status.DRAFT, Status.AWAITING_HEAD)
@@ -54,15 +55,24 @@ def _follow(paper: Paper, write: WriteContext) -> None:
             _follow_text(sections[key], text, write)
 
     before = (paper.title, paper.flow_steps)
-    proposal = paper.proposal
-    if paper.title not in ("", proposal.title) and proposal.history.filter(title=paper.title).exists():
-        paper.title = proposal.title
+    _follow_title(paper, layout)
     had_figure = paper.draws_figure
     paper.flow_steps = steps_of(records_of(paper, layout.wording)) if steps_of(records) else []
     if paper.draws_figure != had_figure:
         _list_figure(paper, layout, sections, write)
     if (paper.title, paper.flow_steps) != before:
         paper.save_as(write.actor, action=write.action, reason=write.reason)
+
+
+def _follow_title(paper: Paper, layout: SheetLayout) -> None:
+    """Retitle the paper, without saving it, if its title came from an earlier title of the proposal."""
+    proposal = paper.proposal
+    title = paper_title(proposal.title, layout.wording)
+    if paper.title in ("", title, proposal.title):
+        return
+    earlier = set(proposal.history.values_list("title", flat=True))
+    if paper.title in earlier | {paper_title(former, layout.wording) for former in earlier}:
+        paper.title = title
 
 
 def _follow_text(section: PaperSection, text: str, write: WriteContext) -> None:

@@ -21,6 +21,7 @@ from registry.records.papers.layouts import checklists_of, first_texts, sections
 from registry.records.papers.services.paper_rows import keep_attachments
 from registry.records.papers.sheet_facts import sheet_texts
 from registry.records.papers.sheets import layout_of
+from registry.records.papers.titles import paper_title
 from registry.records.proposals.services.locks import lock_proposal
 
 MAX_POSITION = 32_000
@@ -72,7 +73,7 @@ def begin_paper(paper: Paper, *, layout: SheetLayout, copy_of: Paper | None, act
     old: Mapping[str, str] = {}
     seen = from_sheets
     if copy_of is None:
-        paper.title = "" if layout.wording.get("fixed_title") else proposal.title
+        paper.title = "" if layout.wording.get("fixed_title") else paper_title(proposal.title, layout.wording)
         for section in sections_of(layout.wording, "attachments"):
             texts[section["key"]] = _first_attachments(section["key"], texts, proposal)
     else:

@@ -19,7 +19,7 @@ from registry.records.proposals.services.locks import lock_proposal
 class Policy:
     """方針などの文書: the partner's, by the line with which a paper names it."""
 
-    partner: Partner
+    partner: Partner | None
     name: str
     # The newest attachment of this name that has a content; empty until somebody has attached one.
     known: Attachment | None
@@ -41,15 +41,19 @@ def offered_policies(proposal: Proposal, actor: Actor) -> list[Policy]:
 
 
 @transaction.atomic
-def attach_policies(paper: Paper, *, layout: SheetLayout, names: Iterable[str], lock: int, actor: Actor) -> Paper:
+def attach_policies(
+    paper: Paper, *, layout: SheetLayout, names: Iterable[str], lock: int, actor: Actor, other_name: str = ""
+) -> Paper:
     """相手方の文書を添付する: a line each under 添付資料; the content as it was attached last, in whichever file.
 
-    Raises StaleEdit, ValidationError.
+    `other_name` names a document that the register of partners does not have. Raises StaleEdit, ValidationError.
     """
     lock_proposal(paper.proposal)
     rules.require(actor, "attach_policies", paper)
     wanted = set(names)
     chosen = [policy for policy in offered_policies(paper.proposal, actor) if policy.name in wanted]
+    if other_name and other_name not in wanted:
+        chosen.append(Policy(None, other_name, None))
     for policy in chosen:
         _keep(paper.proposal, policy, actor)
     section = next((one["key"] for one in sections_of(layout.wording, "attachments")), None)
@@ -66,6 +70,12 @@ def attach_policies(paper: Paper, *, layout: SheetLayout, names: Iterable[str], 
         baseline_name=paper.baseline_name,
     )
     return edit_paper(paper, layout=layout, entry=entry, lock=lock, actor=actor)
+
+
+def usual_policy_name(proposal: Proposal) -> str:
+    """Return the name that the policy of the proposal's first partner usually has, or "" if it names no partner."""
+    names = (getattr(record, "partner_name", "") for record in proposal.records())
+    return next((f"{name}　個人情報保護方針" for name in names if name and "未定" not in name), "")
 
 
 def takes_policies(layout: SheetLayout) -> bool:

@@ -18,6 +18,7 @@ from nerima_core.printing import sheets
 from nerima_core.printing.models import SheetLayout
 from nerima_core.web.service_views import ServiceFormView
 from nerima_core.web.sheets import sheet_pdf
+from registry.records.filings.links import paper_editor_url
 from registry.records.models import Attachment, Checklist, Paper, PaperAttachment
 from registry.records.papers.forms.paper_parts import AttachmentForm, ChecklistForm, PoliciesForm
 from registry.records.papers.services import paper_parts as services
@@ -58,6 +59,16 @@ class EditAttachmentView(DraftFormView):
     part_label = "添付資料"
     error_fields = {FileRefused: "upload"}
 
+    @cached_property
+    def editor_url(self) -> str:
+        return paper_editor_url(self.object.proposal, self.request.GET.get("paper", ""))
+
+    def get_back_url(self) -> str:
+        return self.editor_url or super().get_back_url()
+
+    def get_next_url(self, result: Attachment) -> str:
+        return self.editor_url or super().get_next_url(result)
+
     def page_context(self, form: Any) -> dict[str, Any]:
         return {"served": self.object.papers.in_use().filter(is_omitted=False).select_related("paper")}
 
@@ -90,7 +101,16 @@ class AttachPoliciesView(ServiceFormView):
         return reverse("edit_paper", args=[self.object.pk])
 
     def perform(self, form: Any) -> Any:
+        self.named = [*form.cleaned_data["names"], form.cleaned_data["other_name"]]
         return self.call_service(layout=layout_of(self.object), **form.cleaned_data)
+
+    def get_next_url(self, result: Paper) -> str:
+        """Return the page on which a document that is still empty gets its file, or else the paper's editor."""
+        added = _ATTACHMENTS.filter(proposal=result.proposal_id, name__in=self.named).order_by("pk")
+        empty = next((attachment for attachment in added if not attachment.has_content), None)
+        if empty is None:
+            return self.get_back_url()
+        return reverse("edit_attachment", args=[empty.pk], query={"paper": result.pk})
 
     def page_context(self, form: Any) -> dict[str, Any]:
         return {"policies": self.policies, "proposal": self.object.proposal}

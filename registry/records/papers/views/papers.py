@@ -81,7 +81,7 @@ def _flow_url(paper: Paper, layout: SheetLayout) -> str:
     drafts = (kind.model.objects.filter(proposal=paper.proposal_id, status=Status.DRAFT) for kind in kinds)
     records = [record for rows in drafts for record in rows.order_by("position", "pk") if not record.is_end]
     records.sort(key=lambda record: not record.flow_steps)
-    return question_url(records[0], field="flow_steps") if records else ""
+    return question_url(records[0], field="flow_steps", paper=str(paper.pk)) if records else ""
 
 
 def _errata(paper: Paper, layout: SheetLayout) -> list[Erratum]:
@@ -134,11 +134,8 @@ class CreatePaperView(ProposalFormView):
         return reverse("edit_paper", args=[result.pk])
 
     def page_context(self, form: Any) -> dict[str, Any]:
-        is_draft = self.object.status == Status.DRAFT
-        return super().page_context(form) | {
-            "unanswered": skipped_paper_questions(self.object.records()),
-            "is_draft": is_draft,
-        }
+        skipped = skipped_paper_questions(self.object.records()) if self.object.status == Status.DRAFT else {}
+        return super().page_context(form) | {"skipped": list(skipped), "skipped_url": next(iter(skipped.values()), "")}
 
 
 def edit_paper(request: HttpRequest, pk: int) -> HttpResponse:

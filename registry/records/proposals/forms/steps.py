@@ -13,6 +13,7 @@ from registry.records.proposals.late_filings import LateFiling
 from registry.records.proposals.services.conditions import conditions_on
 from registry.records.proposals.services.routes import offered_routes
 from registry.records.proposals.services.settling import consultation_to_keep
+from registry.records.sheets.kinds import kind_of
 from registry.records.states import Route
 
 
@@ -60,7 +61,10 @@ _WAY_TO_CONSULT = (
 
 
 class RouteRow(NamedTuple):
-    """One sheet's 手続区分. It has no `field` where only one route is open. `reason` is not repeated from above."""
+    """The 手続区分 of one or more sheets. It has no `field` where only one route is open.
+
+    `reason` is not repeated from above.
+    """
 
     label: str
     reason: str
@@ -69,7 +73,10 @@ class RouteRow(NamedTuple):
 
 
 class AcceptForm(StepForm):
-    """受理: the route of each record, as the rules suggest it, with the reason; the office decides."""
+    """受理: the route of each record, as the rules suggest it, with the reason; the office decides.
+
+    Records of one kind, with the same other party and the same routes open, are asked about once.
+    """
 
     def __init__(
         self, *args: Any, records: Iterable[RecordVersion] = (), labels: Iterable[str] = (), **kwargs: Any
@@ -79,25 +86,37 @@ class AcceptForm(StepForm):
         self.rows: list[RouteRow] = []
         self.way_to_consult = ""
         self.keeping: dict[str, RecordVersion] = {}
+        self.asked_with: dict[RecordVersion, RecordVersion] = {}
+        named = dict(zip(self.records, labels, strict=True))
+        offers = {record: offered_routes(record, record.proposal.form_date) for record in self.records}
+        groups: dict[tuple[object, ...], list[RecordVersion]] = {}
+        for record, offered in offers.items():
+            party = [record.serializable_value(name) for name in kind_of(record).counterpart]
+            group = groups.setdefault((type(record), record.is_change, record.is_end, *party, *offered.items()), [])
+            group.append(record)
+            self.asked_with[record] = group[0]
+            self.suggested[record] = next(iter(offered))
         last_reason = ""
-        for record, label in zip(self.records, labels, strict=True):
-            offered = offered_routes(record, record.proposal.form_date)
-            route = self.suggested[record] = next(iter(offered))
+        for first, *others in groups.values():
+            offered = offers[first]
+            route = self.suggested[first]
+            label = named[first] + (f"　ほか{len(others)}枚" if others else "")
             field = None
             if len(offered) > 1:
-                self.fields[self._name(record)] = forms.ChoiceField(
+                self.fields[self._name(first)] = forms.ChoiceField(
                     label=f"{label}の手続区分",
                     choices=[(other.value, _ROUTES[other]) for other in offered],
                     initial=route.value,
                     widget=forms.RadioSelect(CHIPS),
                 )
-                field = self[self._name(record)]
+                field = self[self._name(first)]
                 self.way_to_consult = "" if Route.CONSULTATION in offered else _WAY_TO_CONSULT
             reason = "" if offered[route] == last_reason else offered[route]
             last_reason = offered[route]
             self.rows.append(RouteRow(label, reason, _ROUTES[route], field))
+        for record, offered in offers.items():
             if offered.keys() - {Route.CONSULTATION} and (kept := consultation_to_keep(record)):
-                self._ask_about_condition(record, label, str([*kept.values()][-1]))
+                self._ask_about_condition(record, named[record], str([*kept.values()][-1]))
         self.partners = PartnerChoices(self, self.records)
 
     def _ask_about_condition(self, change: RecordVersion, label: str, number: str) -> None:
@@ -123,7 +142,10 @@ class AcceptForm(StepForm):
         return {"routes": self._routes(), "meeting_conditions": confirmed, **self.partners.arguments()}
 
     def _routes(self) -> dict[RecordVersion, Route]:
-        asked = {record: self.cleaned_data.get(self._name(record), route) for record, route in self.suggested.items()}
+        asked = {
+            record: self.cleaned_data.get(self._name(self.asked_with[record]), route)
+            for record, route in self.suggested.items()
+        }
         return {record: Route(route) for record, route in asked.items() if route}
 
     @staticmethod

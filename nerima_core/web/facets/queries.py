@@ -72,6 +72,8 @@ class ListQuery:
         model: Any = getattr(self.rows, "model", None)
         if model is None or not has_encrypted_fields(model) or column.plain:
             return True
+        if not column.value and callable(column.expression):
+            return True  # it reads nothing from a loaded row, and its expression is built only when it is used
         return stored_facet(column, self.rows) is not None
 
     def _read_conditions(self) -> None:

@@ -38,6 +38,7 @@ _CONDITIONS_WIDTH = 76
 _LINE_HEIGHT = 16
 _TALLEST_ROW = 409
 _A4 = 9
+_LONGEST_SHEET_NAME = 31
 
 
 class ExportWorkbook:
@@ -62,7 +63,7 @@ class ExportWorkbook:
         Columns are formatted as text, so that later input stays text too, except for those that contain figures or
         dates, or are in `value_columns`.
         """
-        sheet = self._add_table_sheet(re.sub(r"[\[\]:*?/\\]", "・", table.title)[:31], table, _FILTER_BUTTON)
+        sheet = self._add_table_sheet(_sheet_name(table.title), table, _FILTER_BUTTON)
         sheet.auto_filter.ref = f"A1:{get_column_letter(max(len(table.columns), 1))}{len(table.rows) + 1}"
         for position, name in enumerate(table.columns):
             has_values = any(isinstance(cells[position], FigureText | DateText) for cells in table.rows)
@@ -118,6 +119,12 @@ class ExportWorkbook:
         sheet.oddHeader.left.text = "".join(filter(str.isprintable, title[:100])).replace("&", "&&")
         sheet.oddFooter.center.text = "&P / &N"
         return sheet
+
+
+def _sheet_name(title: str) -> str:
+    """Return the title as Excel allows it: at most 31 UTF-16 code units, and no apostrophe at either end."""
+    name = re.sub(r"[\[\]:*?/\\]", "・", title)
+    return name.encode("utf-16-le")[: 2 * _LONGEST_SHEET_NAME].decode("utf-16-le", "ignore").strip("'")
 
 
 def _append_table(sheet: Worksheet, table: Table) -> None:

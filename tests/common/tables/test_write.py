@@ -102,6 +102,11 @@ def test_excel_has_a_bold_frozen_header_and_columns_as_wide_as_their_texts():
     assert (sheet.sheet_properties.pageSetUpPr.fitToPage, setup.fitToWidth, setup.fitToHeight) == (True, 1, 0)
 
 
+@pytest.mark.parametrize(("title", "name"), [("'甲'の一覧", "甲'の一覧"), ("𠮷" * 20, "𠮷" * 15)])
+def test_a_sheet_named_after_a_company_gets_a_name_that_excel_allows(title, name):
+    assert load_workbook(io.BytesIO(xlsx_bytes(["番号"], [["1"]], title))).sheetnames == [name]
+
+
 def test_only_a_whole_day_becomes_a_date_and_it_is_shown_in_era_style():
     days = ["R4.6.1", "2022-06-01", "令和4年6月1日", "R4.6.1 9:05"]
     texts = ["R4.6", "R3年度", "R4.6.1以降継続", "令和4年6月1日予定", "R4.2.30", "M30.1.1", "=1+1"]

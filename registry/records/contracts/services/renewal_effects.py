@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from typing import cast
 from uuid import uuid4
 
+from django.db.models import Q
 from django.utils import timezone
 
 from nerima_core.history.errors import DomainError
@@ -183,8 +184,8 @@ def withdraw(proposal: Proposal, reason: str, actor: User, *, is_renewal: bool =
 
 def _take_back(record: RecordVersion, reason: str, actor: User) -> None:
     """Withdraw a version together with the copies of it into which earlier changes were merged."""
-    copies = kind_of(record).model.objects.filter(replaces=record, proposal=record.proposal_id)
-    for copy in copies.exclude(status=Status.WITHDRAWN):
+    is_copy = Q(replaces=record, proposal=record.proposal_id) & ~Q(status=Status.WITHDRAWN)
+    for copy in kind_of(record).model.objects.filter(is_copy):
         _take_back(copy, reason, actor)
         record.refresh_from_db()
     record.status = Status.WITHDRAWN

@@ -20,7 +20,7 @@ from registry.records.sheets.kinds.base import is_empty
 from registry.records.states import Status
 
 # Never copied, and neither are dates. The department's name and head must be the current ones.
-_NEVER_COPIED = {"continuing_clause", "volume", "persons", *CATEGORIES, "department_name", "responsible"}
+_NEVER_COPIED = {"continuing_clause", "distinction", "volume", "persons", *CATEGORIES, "department_name", "responsible"}
 _LINKS = {"business": "activity", "provider": "providing_activity"}
 
 

@@ -1,6 +1,7 @@
 """目的外利用: one kind of record (第3号様式, domain §1.5)."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from django.db.models import Q
 from django.utils import timezone
@@ -131,7 +132,7 @@ _FIELDS = (
     *fields.use_form_fields("use_forms"),
     fields.APPLIED_ON,
     fields.GROUND_DOCUMENTS,
-    fields.DISTINCTION,
+    replace(fields.DISTINCTION, owner=Owner.COUNTERPART),  # a use has no company
     fields.RESPONSIBLE,
 )
 

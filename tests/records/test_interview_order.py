@@ -119,7 +119,7 @@ def test_a_duplicate_is_named_once_as_soon_as_the_partner_is_known(client):
     contract = start(client, "outsourcing", "linkage").context["asked"].record
     same = {"activity_number": contract.activity_number, "activity_name": contract.activity_name}
     same |= {"department": contract.proposal.department, "partner_name": "見本㈱", "activity": contract.activity}
-    in_force = made.the_record(made.decided(LINKAGE, **same))
+    made.decided(LINKAGE, **same)  # the draft's checks name this one, and ask how it differs
     under_way = made.draft(OUTSOURCING, **same)
 
     def messages_after(name):
@@ -129,5 +129,5 @@ def test_a_duplicate_is_named_once_as_soon_as_the_partner_is_known(client):
         return [set(html.fromstring(str(message)).xpath("//a/@href")) for message in warnings]
 
     assert messages_after("別の会社") == []
-    assert messages_after("見本株式会社") == [{in_force.get_absolute_url(), under_way.get_absolute_url()}]
+    assert messages_after("見本株式会社") == [{under_way.get_absolute_url()}]
     assert messages_after("見本株式会社") == []

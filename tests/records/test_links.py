@@ -53,7 +53,7 @@ def test_the_figure_opens_the_list_with_just_these_and_the_filter_can_be_taken_o
     (link,) = [count for count in counted if count.label == label]
     answer = client.get(link.url)
     assert len(answer.context["rows"]) == link.number == 1
-    (chip,) = answer.context["list"]["filters"]
+    (chip,) = [chip for chip in answer.context["list"]["filters"] if chip["pressed"]]
     assert chip["label"].startswith(f"業務 {businesses[side].number}（")
     assert len(client.get(reverse("out_of_purpose_list") + chip["url"]).context["rows"]) == 2
 

@@ -99,7 +99,7 @@ def test_only_the_sheets_of_that_name_are_linked_and_an_open_editor_cannot_undo_
     typed = served(clerk.get(editor))
     version = register(start(clerk, reverse("start_registration", args=[proposal.pk]), proposal, NAME))
     end_transaction()
-    assert clerk.post(editor, typed).status_code == 422
+    assert clerk.post(editor, typed).status_code == 303  # its untouched fields take the saved values
     assert [(one.activity, one.activity_number) for one in proposal.records()] == [
         (version.activity, NUMBER),
         (None, other.activity_number),

@@ -191,7 +191,7 @@ def _facet_for_expression(
     kind, is_text = column.kind or kind or found, isinstance(output, models.CharField | models.TextField)
     if column.is_multiple:
         order = Case(*(When(Contains(order, json.dumps(code)), then=at) for at, code in enumerate(choices)))
-    elif choices and kind is ColumnKind.CHOICE:
+    elif set(choices) - {None, ""} and kind is ColumnKind.CHOICE:
         places = [When(Exact(order, code), then=at) for at, code in enumerate(choices) if code not in (None, "")]
         order = Case(*places)
     elif is_text:

@@ -94,6 +94,12 @@ class CellEditor:
             if is_asked and name in given and given[name] is None:
                 self.form.add_error(name, f"変更後の項目が{CATEGORIES[name].label}を含むかどうかを選択してください。")
 
+    def answers(self) -> dict[str, object]:
+        """Return the validated answers. A category that was left blank is left out, so that its stored answer stays."""
+        given = self.form.cleaned_data
+        blank = {name for name in CATEGORIES if self.asks_items and given[name] is None}
+        return {name: value for name, value in given.items() if name not in blank}
+
     def differences_from(self, version: Version) -> list[Difference]:
         return differing_fields(self.form, type(self.form)(instance=version))
 

@@ -71,7 +71,7 @@ class EditCellView(EntryCellView):
         return [placed for placed in cells.placed_comments(self.object) if placed.field == self.key]
 
     def perform(self, form: BaseForm) -> None:
-        followed = self.call_service(values=form.cleaned_data, followers=self.question.followers)
+        followed = self.call_service(values=self.question.answers(), followers=self.question.followers)
         self.object.refresh_from_db()  # a file may have become part of its activity's filing
         _warn_of_separate_drafts(self, [self.object, *followed])
 

@@ -237,6 +237,16 @@ def test_removing_an_item_does_not_ask_again_about_the_categories(clerk, departm
     assert (draft.items, draft.has_sensitive) == ("1氏名、2電話番号", False)
 
 
+@DRAFTS
+def test_removing_an_item_from_a_draft_keeps_the_answers_on_the_categories(clerk, department, make):
+    draft = make(department)
+    url = url_for("edit_cell_of", draft, "items")
+    send(clerk, clerk.get(url), items="氏名、住所", has_sensitive="False", has_my_number="False")
+    send(clerk, clerk.get(url), items="氏名")
+    draft.refresh_from_db()
+    assert (draft.items, draft.has_sensitive, draft.has_my_number) == ("氏名", False, False)
+
+
 def test_a_required_question_starts_without_a_selected_answer(clerk):
     page = html.fromstring(clerk.get(reverse("create_activity")).text)
     boxes = page.xpath("//input[@name='has_sensitive']")

@@ -24,7 +24,7 @@ class ReportChangesForm(StepForm):
     meeting = MeetingChoiceField(
         Meeting.objects.filter(status__in=AHEAD).select_related("body").order_by("held_on", "pk"),
         label="会議",
-        empty_label=None,
+        empty_label="選択してください",
         error_messages={"required": "会議を選択してください。会議がない場合は、先に会議を登録してください。"},
     )
     title = AgendaItem._meta.get_field("title").formfield(label="議題", required=True)

@@ -16,6 +16,7 @@ from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from nerima_core.web.error_handling import errors_to_form, errors_to_message
 from registry.records.models import Proposal
+from registry.records.proposals.late_filings import late_filing
 from registry.records.proposals.views.base import PROPOSALS
 from registry.records.review.checks import RULES
 from registry.records.review.checks.places import Place, places
@@ -76,7 +77,9 @@ def _context(user: User, proposal: Proposal, typed: dict[str, AnswerCheckForm] |
     checks = check_file(proposal)
     open_now = rules.allowed(user, ("answer_check", "edit_proposal"), proposal)
     cards = [_card(one, checks.reading, open_now, typed or {}) for one in checks.found]
-    context = {"proposal": proposal, "checks": checks, "cards": cards}
+    # A late filing is among the findings only until it is explained.
+    late = late_filing(proposal, checks.reading.records) if proposal.late_reason else None
+    context = {"proposal": proposal, "checks": checks, "cards": cards, "late": late}
     return context | {"refused": (typed or {}).values(), "may_edit": "edit_proposal" in open_now}
 
 

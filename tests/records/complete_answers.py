@@ -1,6 +1,7 @@
 """A complete set of answers for each kind, and what the product makes of it.
 
-complete_answers.json is what the paged interview gave for them at commit bdccec047.
+complete_answers.json is what the paged interview gave for them at commit bdccec047, with the answer on the cloud,
+which a contract has been asked for since.
 """
 
 from django.urls import reverse

@@ -26,7 +26,7 @@ from registry.records.models import (
     SurveyRow,
 )
 from registry.records.proposals.services.settling import decide_proposal
-from registry.records.review.services.remarks import remarks
+from registry.records.review.checks.running import check_file
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING
 from registry.records.sheets.values import linkage_values, out_of_purpose_values
 from registry.records.states import Status
@@ -227,9 +227,13 @@ def test_the_outsourcings_of_2013_follow_each_other_as_their_papers_say(ward):
 
 
 def test_the_second_ground_of_the_stillbirth_case_is_dated_after_its_application(ward):
-    (words,) = remarks(records_of_the_papers()["out-of-purpose-maternal-health"])
+    def late_grounds(key):
+        hints = check_file(records_of_the_papers()[key].proposal).hints
+        return [line for hint in hints if hint.rule.code == "F16" for line in hint.finding.lines]
+
+    (words,) = late_grounds("out-of-purpose-maternal-health")
     assert "令和3年6月25日" in words
-    assert remarks(records_of_the_papers()["out-of-purpose-school"]) == []
+    assert late_grounds("out-of-purpose-school") == []
 
 
 @pytest.mark.parametrize(

@@ -9,7 +9,7 @@ from registry.activities.models import ActivityVersion
 from registry.records.models import Attachment, Checklist, Criterion, Paper, Partner, Proposal
 from tests.printing.papers import fold, text_of
 from tests.records.papers import NERIMA, SHINJUKU
-from tests.records.test_demo_sources import objects_of
+from tests.records.test_demo_sources import EXCERPTS, objects_of
 from tests.records.test_source_papers import expected
 from tests.wards import standing_ward
 
@@ -19,6 +19,20 @@ WARDS = {"nerima": NERIMA, "shinjuku": SHINJUKU}
 
 def title_of(item):
     return "\n".join(item["title"])
+
+
+def collection_workflow():
+    """Return the text of the page that follows the paper on 財産調査: its steps, and then the labels of its figure.
+
+    The source's text has lost the steps' numbers and the figure, whose boxes bear names that stand in the steps.
+    """
+    lines = (EXCERPTS / "council-papers-2022-01.txt").read_text(encoding="utf-8").splitlines()
+    first = [fold(line) for line in lines].index("各番号は上図の番号に対応") + 1
+    steps = dict(zip("12345678", lines[first:], strict=False))
+    boxes = ["滞納管理システム", "専用端末", "財産調査システム", "各金融機関"]
+    assert all(box in "".join(steps.values()) for box in boxes)
+    numbered = [number + step for number, step in steps.items()]
+    return fold("".join(["システム構成図＜事務処理の流れ＞各番号は上図の番号に対応", *numbered, *boxes, *steps]))
 
 
 @pytest.fixture(scope="module", params=demo.WARDS)
@@ -35,7 +49,9 @@ def test_every_paper_prints_through_the_command_what_its_source_says(ward, tmp_p
     for paper in papers:
         out = tmp_path / "paper.pdf"
         call_command("print_sheet", "paper", str(paper.pk), out=out)
-        assert fold(text_of(out.read_bytes())) == expected(keys[paper.layout_code, paper.title])
+        key = keys[paper.layout_code, paper.title]
+        workflow = collection_workflow() if key == "linkage-collection" else ""
+        assert fold(text_of(out.read_bytes())) == expected(key) + workflow
         assert "出典：" in paper.source_note
     if ward == "nerima":
         the_rows_say_what_the_texts_say()

@@ -27,6 +27,7 @@ from registry.records.proposals.filing import filing
 from registry.records.proposals.services import settling, steps
 from registry.records.proposals.services.drafting import edit_record
 from registry.records.register.services.amending import correct_record, revise_record
+from registry.records.review.checks.running import check_file
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION, kind_of
 from registry.records.states import Route
 from registry.records.surveys.surveys import due_records
@@ -235,9 +236,11 @@ def test_a_planned_version_loses_its_own_answer_with_its_contractor():
 
 @each_kind
 @pytest.mark.parametrize("answer", ["another", "same"])
-def test_a_new_name_alone_asks_for_no_review_of_the_past(kind, answer):
-    _, page = change(running(kind, **OLD), "partner", partner_name=NEW_NAME, partner_change=answer)
-    assert ("事故や苦情の有無" in page.response.text) == (answer == "another")
+def test_a_change_of_partner_without_a_paper_asks_for_no_written_review_of_the_past(kind, answer):
+    draft, page = change(running(kind, **OLD), "partner", partner_name=NEW_NAME, partner_change=answer)
+    assert "事故や苦情の有無" not in page.response.text
+    assert "前回分の検証" in page.response.text  # an optional question instead
+    assert "K11" not in [result.rule.code for result in check_file(draft.proposal).found]
 
 
 def test_only_the_choice_of_another_partner_says_that_nothing_is_passed_on():

@@ -19,10 +19,8 @@ from registry.records.interview import question_definitions
 from registry.records.interview.unconfirmed import Unconfirmed, confirmed_part, has_unconfirmed_sentence, unconfirmed_of
 from registry.records.models import Paper, Proposal, RecordVersion
 from registry.records.partners.replacements import changes_partner
-from registry.records.register.services.revisions import START_FIELDS
 from registry.records.review.checks.items import ItemLists, read_items
 from registry.records.review.checks.words import folded
-from registry.records.review.comparing import between
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, kind_of
 from registry.records.states import UNDECIDED
 
@@ -182,12 +180,7 @@ class Reading:
 
     @cached_property
     def is_change(self) -> bool:
-        """変更: a sheet follows an earlier one, a paper marks its changes, or the text cites an earlier 諮問.
-
-        A partner's new name or address alone changes nothing that was approved.
-        """
-        if self.records and not self.papers and all(map(_only_renames, self.records)):
-            return False
+        """変更: a sheet follows an earlier one, a paper marks its changes, or the text cites an earlier 諮問."""
         # The marks of a paper on a criterion are those of the added 事例.
         marked = [one.paper.marks_changes for one in self.papers if one.kind != OUT_OF_PURPOSE.code]
         if any(marked) or any(record.is_change for record in self.records):
@@ -254,14 +247,6 @@ class Reading:
 
 
 _EARLIER = r"諮問第\s{0,3}\d{1,9}\s{0,3}号"
-
-
-def _only_renames(record: RecordVersion) -> bool:
-    """Whether it changes nothing but the name or address of the same partner."""
-    if record.replaces is None or changes_partner(record):
-        return False
-    changed = between(record.replaces, record).keys() - {*START_FIELDS, *kind_of(record).not_copied}
-    return bool(changed) and changed <= {"partner_name", "partner_address"}
 
 
 def section_key(paper: PaperReading, facet: Facet) -> str:

@@ -18,21 +18,21 @@ from registry.records.register_changes.events import Change, Event
 from registry.records.register_changes.registers import FILES
 
 _LEFT_OUT = "（記載省略）"
+_SECRET_EXCLUSIONS = {"national_interest", "criminal_investigation"}  # 法第74条第2項第1号・第2号
 
 
 def paper_text(changes: Sequence[Change], conditions: Sequence[str], user: User) -> str:
     """Return a table for each kind of change, in the markup of `printing.prose`.
 
-    A paper leaves the office, so it omits what the public register withholds (法第75条第3項), the values of internal
-    custom fields, and the words that a correction removed.
+    A paper leaves the office, so it omits what the public register withholds (法第75条第3項) or exempts for
+    secrecy, the values of internal custom fields, and the words that a correction removed.
     """
     descriptions = describe(changes, user)
-    withholding = PersonalFileVersion.objects.filter(Q(is_withheld=True) | ~Q(withheld_parts=[])).exclude(
-        valid_from=None
-    )
-    withheld = list(withholding.values_list("file", "is_withheld"))
-    unnamed = {file for file, is_whole in withheld if is_whole}
-    undescribed = {file for file, _ in withheld}
+    unpublished = Q(is_withheld=True) | ~Q(withheld_parts=[]) | ~Q(exclusions=[])
+    versions = PersonalFileVersion.objects.filter(unpublished).exclude(valid_from=None)
+    rows = list(versions.values_list("file", "is_withheld", "withheld_parts", "exclusions"))
+    unnamed = {file for file, is_whole, _, exclusions in rows if is_whole or _SECRET_EXCLUSIONS & {*exclusions}}
+    undescribed = unnamed | {file for file, _, parts, _ in rows if parts}
     internal = {field.label for field in defined_fields() if not field.is_public}
 
     def table_row(change: Change) -> str:

@@ -112,7 +112,7 @@ def _count(years: Sequence[int]) -> Counts:
     for row in _grouped(DisclosureRequest.objects.all(), "", years).annotate(number=Count("pk")):
         add(row, REQUESTS, row["number"])
     first = Outcome.objects.standing().filter(earlier=None)
-    is_unrecorded = Q(kind__in=sorted(SHOWN)) & ~Exists(Execution.objects.standing().filter(case=OuterRef("case")))
+    is_unrecorded = Q(~Exists(Execution.objects.standing().filter(case=OuterRef("case"))), kind__in=sorted(SHOWN))
     numbers = {"number": Count("pk"), _UNRECORDED: Count("pk", filter=is_unrecorded)}
     for row in _grouped(first, "case__", years, "kind").annotate(**numbers):
         add(row, row["kind"], row["number"])

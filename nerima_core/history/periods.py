@@ -24,7 +24,7 @@ class Period(Protocol):
 class PeriodQuerySet(TrackedQuerySet):
     """A QuerySet of rows with a validity period, from `valid_from` to `valid_to`."""
 
-    def as_of(self, day: date | models.OuterRef) -> Self:
+    def as_of(self, day: date | models.OuterRef | models.Func) -> Self:
         """Filter to the rows in force on `day` (基準日)."""
         return self.filter(Q(valid_from=None) | Q(valid_from__lte=day), Q(valid_to=None) | Q(valid_to__gt=day))
 

@@ -240,11 +240,12 @@ def test_the_queries_do_not_grow_with_the_rows(ward, office):
 def test_the_list_becomes_a_paper_that_keeps_its_text_and_leaves_out_what_is_withheld(ward, client):
     meeting = meeting_of(TermFactory())
     client.force_login(person(Role.SECRETARIAT))
+    registered_file(ward.tax, date(2022, 5, 1), name="内偵の名簿", exclusions=["criminal_investigation"])
     url = reverse("report_register_changes") + "?year=2022&f.区分=新規&f.区分=変更"
-    assert "6件の異動" in client.get(url).text
+    assert "7件の異動" in client.get(url).text
     assert client.post(url, {"meeting": meeting.pk, "title": "台帳の異動について"}).status_code == 303
     paper = MeetingPaper.objects.get(item__meeting=meeting, item__block__kind="report", is_ready=False)
-    for words in ("令和4年4月1日から令和5年3月31日まで", "新規（3件）", "記録範囲：40歳以上の区民 → 30歳以上の区民"):
+    for words in ("令和4年4月1日から令和5年3月31日まで", "新規（4件）", "記録範囲：40歳以上の区民 → 30歳以上の区民"):
         assert words in paper.text
     assert "内偵" not in paper.text
     assert "給付金" not in paper.text

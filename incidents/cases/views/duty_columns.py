@@ -5,7 +5,7 @@ They read the recorded answers and what was sent. An incident whose duty nobody 
 
 from datetime import date
 
-from django.db.models import Case, CharField, Exists, OuterRef, Q, Subquery, Value, When
+from django.db.models import Case, CharField, Exists, F, OuterRef, Q, Subquery, Value, When
 from django.db.models.lookups import GreaterThanOrEqual
 
 from incidents.models import DutyAnswer, DutyReply, IncidentStatus, LeakPolicy, Reach, Statement, StatementKind, Telling
@@ -56,7 +56,7 @@ def duty_columns(day: date) -> list[Column]:
 
 def _first_report_day(day: date) -> Subquery:
     reports = Statement.objects.as_of(day).filter(incident=OuterRef("pk"), kind__in=LEAK_REPORTS)
-    return Subquery(reports.values("sending_day")[:1])
+    return Subquery(reports.values(first_day=F("sending_day")).values("first_day")[:1])
 
 
 def _report_status(day: date) -> Case:

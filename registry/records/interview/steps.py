@@ -77,7 +77,7 @@ def shares_answer(record: RecordVersion, earlier: RecordVersion, question: Quest
     # The workflow stands on no page of questions, and is shared within one kind only.
     is_flow = question.key == "flow" and type(record) is type(earlier) and not (record.is_end or earlier.is_end)
     if not is_flow and not all(
-        question in questions_of(one) and applies(question, one, ()) for one in (record, earlier)
+        question in questions_of(sheet) and applies(question, sheet, ()) for sheet in (record, earlier)
     ):
         return False
     if type(record) is type(earlier) and not _is_alike(record, earlier, question):

@@ -69,7 +69,7 @@ def as_it_stands(report: AnnualReport, facts: Facts | None = None) -> dict[str, 
         "texts": dict(report.texts),
         "figures": figures,
         "appeals": _appeals(facts),
-        "tables": [_table(one) for one in comparing.tables(asked, None)]
+        "tables": [_table(one) for one in comparing.tables(asked, None, {})]
         if asked and features.is_on("requests")
         else [],
         "remark": words.remark(asked) if asked else "",

@@ -60,5 +60,5 @@ def test_the_clerk_gets_one_advice_with_a_way_on_and_the_office_sees_the_differe
     review = Visitor(person(Role.OFFICE, section("情報公開課"))).open(
         reverse("accept_proposal", args=[record.proposal_id])
     )
-    assert DIFFERENCE in words_of(review.root)
+    assert DIFFERENCE in words_of(review.root.xpath("//*[@data-duplicates]")[0])
     assert review.root.xpath("//*[@data-duplicates]//a/@href") == [first.get_absolute_url()]

@@ -74,7 +74,8 @@ def test_each_answer_that_is_a_choice_has_a_filter(client, office, kind):
     url = f"/admin/records/{kind.model._meta.model_name}/"
     labels = html.fromstring(client.get(url).text).xpath("//*[@id='changelist-filter']//label/text()")
     assert {f"{column.label}で絞り込む" for column in answer_columns.columns(kind)} <= set(labels)
-    question = answer_columns.lasting_questions(kind)[-1 if kind is PROVISION else 0]
+    questions = [question for question in answer_columns.lasting_questions(kind) if question.key != "yearly"]
+    question = questions[-1 if kind is PROVISION else 0]  # one that applies to a record without a last day
     for query, wanted in [
         ({"answer_sensitive_data": "0"}, {known}),
         ({"answer_sensitive_data": "unconfirmed"}, {unknown}),

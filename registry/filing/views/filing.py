@@ -37,6 +37,7 @@ class FilingView(ServiceFormView):
             "filing": self.filing,
             "merges": list(merge_notes(versions)),
             "duplicates": near_duplicates(versions),
+            "distinctions": [text for version in versions if (text := getattr(version, "distinction", ""))],
         }
 
 

@@ -54,6 +54,7 @@ class RecordForm(PrintedTextForm, ProjectModelForm):
         for field in self.fields.values():
             field.help_text = adapt_to_municipality(str(field.help_text))
         set_up_category_fields(self)
+        self.optional_notes = self.optional_notes | {"distinction": "業務と相手方が同じ記録票がある場合は必須"}
         if asks_reason:
             self.fields["reason"] = forms.CharField(
                 label="正誤の理由", widget=textarea_widget(3), validators=[reason_text]

@@ -185,8 +185,8 @@ def criterion_figures(criterion: Criterion | None) -> dict[str, int | None]:
 GROUND_NOTES = {
     "applied_on": "事前一括承認基準の場合",
     "criterion": "事前一括承認基準の場合",
-    "ground_law": "法令等、番号法第19条、議会の定めの場合",
-    "ground_reason": "法第69条第2項第2号から第4号までの場合",
+    "ground_law": "法令等、番号法第19条、議会の定めの場合は必須",
+    "ground_reason": "法第69条第2項第2号から第4号までの場合は必須",
 }
 GROUND_HELP = {
     "number_data": "いずれも、番号法の根拠でなければ利用・提供できません。",

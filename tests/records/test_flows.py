@@ -16,6 +16,7 @@ from registry.records.register.flows import Flow
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION
 from tests.incidents.pages import signed_in
 from tests.organization.factories import person
+from tests.printing.papers import pages_of
 from tests.records.factories import FOR_COUNCIL, decided, draft, reported, section, the_record
 from tests.registry.factories import registered_activity
 from tests.wards import shared
@@ -30,7 +31,9 @@ def build():
         subcontracts=[{"name": "見本倉庫", "work": "保管", "permitted_on": "R4.1.20"}],
     )
     answers = {"cloud": ["yes"], "storage": ["domestic"]}
-    the_record(contract).store_as(SYSTEM, action="load_demo", sensitive_data="yes", answers=answers)
+    the_record(contract).store_as(
+        SYSTEM, action="load_demo", sensitive_data="yes", answers=answers, system_name="見本台帳"
+    )
     decided(LINKAGE, partner_name="ＡＢＣ＆Ｄ株式会社", provided_items="氏名", received_items="口座番号")
     reported(providing_number="1303-02", providing_department=section("区立中学校"), period_to="R5.3.31")
     provision = the_record(decided(PROVISION, **FOR_COUNCIL))
@@ -79,6 +82,16 @@ def test_the_lists_that_come_with_it_are_ordinary_conditions(ward):
     context = get(ward, presets["要配慮・クラウド"]).context
     assert [label for label, _, is_on in context["presets"] if is_on] == ["要配慮・クラウド"]
     assert (len(context["list"]["facets"]["chips"]), context["list"]["unknown"]["count"]) == (2, 1)
+
+
+@pytest.mark.django_db
+def test_the_page_and_its_pdf_name_the_system_the_subcontractor_and_the_country(ward):
+    printed = "".join("".join(pages_of(get(ward, "export=pdf").content)).split())
+    shown = html.fromstring(get(ward).text).text_content()
+    for words in ("見本台帳", "再委託先：見本倉庫", "国外見本国"):
+        assert words in printed
+        assert words in shown
+    assert "\n" not in listed(ward, column="件名・システム") + listed(ward, column="相手方")
 
 
 @pytest.mark.django_db

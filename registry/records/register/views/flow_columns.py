@@ -39,7 +39,10 @@ _ITEM_WIDTH = 16
 _WORK_WIDTH = 40
 _ANSWERS = ("sensitive_data", "number_data", "system_name", "cloud", "storage")
 _ITEM_FIELDS = ("items", "provided_items", "received_items")
-_FIELDS = ("activity_name", "partner", "partner_name", "providing_activity_name", "kinds", "kinds_other", *_ITEM_FIELDS)
+_FIELDS = (
+    "activity_name", "partner", "partner_name", "providing_activity_name", "kinds", "kinds_other", "foreign_country",
+    *_ITEM_FIELDS,
+)  # fmt: skip
 
 
 def with_cells(rows: QuerySet, day: date, shown: set[str]) -> QuerySet:
@@ -102,7 +105,7 @@ def flow_columns(kinds: Mapping[str, RecordKind], day: date) -> list[Column]:
         Column("件数・人数", _volume, "r volume", html=partial(_marked, _volume)),  # free text, which has no order
         answer("system_name"),
         answer("cloud"),
-        answer("storage"),
+        replace(answer("storage"), below=lambda row: second_line(_country(row))),
         Column(
             PERIOD, _period, "num", expression=each(record_columns.first_day_of_period), kind=ColumnKind.DATE,
             unknown=(None,),
@@ -126,6 +129,14 @@ def further_columns(kinds: Mapping[str, RecordKind]) -> list[Column]:
     ]
 
 
+def with_second_lines(column: Column) -> Column:
+    """Return the column for a PDF, whose cell also has what the page shows below the value."""
+    below = {"件名・システム": _system_and_activity, "相手方": _text_below_partner, "保存先": _country}.get(column.name)
+    if below is None:
+        return column
+    return replace(column, export_value=lambda row: "\n".join(filter(None, [column.text(row), below(row)])))
+
+
 def second_line(text: str) -> SafeString:
     return format_html('<span class="two">{}</span>', text) if text else SafeString()
 
@@ -138,8 +149,17 @@ def _title(kind: RecordKind) -> Expression:
 
 
 def _below_title(row: Row) -> SafeString:
+    return second_line(_system_and_activity(row))
+
+
+def _system_and_activity(row: Row) -> str:
     system = row.answer_system_name if row.answer_system_name != answer_columns.NOT_ASKED_LABEL else ""
-    return second_line("／".join(name for name in (system, row.activity_name) if name and name != row.title))
+    return "／".join(name for name in (system, row.activity_name) if name and name != row.title)
+
+
+def _country(row: Row) -> str:
+    """Return the recipient's country, which only a provision (外部提供) records."""
+    return getattr(row, "foreign_country", "")
 
 
 def _short_holder(row: Row) -> SafeString:
@@ -158,6 +178,12 @@ def _below_partner(row: Row) -> SafeString:
         return second_line(row.providing_activity_name)
     links = ((role_of(company).label, company_url(company["name"]), company["name"]) for company in _behind_rows(row))
     return format_html_join("", '<span class="two">{}：<a href="{}">{}</a></span>', links)
+
+
+def _text_below_partner(row: Row) -> str:
+    if kind_of(row) is OUT_OF_PURPOSE:
+        return row.providing_activity_name
+    return "\n".join(f"{role_of(company).label}：{company['name']}" for company in _behind_rows(row))
 
 
 def _behind_text(row: Row) -> str:

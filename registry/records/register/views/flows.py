@@ -81,6 +81,8 @@ class MixedRecordListView(ListView):
             replace(column, is_extra=first is not None and column.name not in first)
             for column in self.get_file_columns()
         ]
+        if list_exports.requested_format(self.request) == "pdf" and not list_exports.wants_json(self.request):
+            columns = [flow_columns.with_second_lines(column) for column in columns]
         return [*columns, *flow_columns.further_columns(self.kinds)]
 
     def with_details(self, rows: Union) -> Union:

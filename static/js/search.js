@@ -21,3 +21,16 @@ document.addEventListener("input", (event) => of(event) && pause.typed(event, of
 document.addEventListener("compositionstart", (event) => of(event) && pause.composes(of(event)));
 document.addEventListener("compositionend", (event) => of(event) && pause.composed(of(event)));
 document.addEventListener("submit", (event) => of(event) && pause.cancel(of(event)));
+
+// A list's bar and its open panel (条件を追加) are two forms. The button of either sends what was chosen in both.
+document.addEventListener("submit", (event) => {
+  const apply = document.querySelector("#picker [name=apply]");
+  if (event.target.id !== "list-tools" || !apply) return;
+  event.preventDefault();
+  apply.click();
+});
+document.addEventListener("formdata", ({ target, formData }) => {
+  if (target.id !== "picker") return;
+  for (const box of document.forms["list-tools"]?.elements ?? [])
+    if (box.name && box.value !== box.defaultValue) formData.set(box.name, box.value);
+});

@@ -56,7 +56,7 @@ def duty_columns(day: date) -> list[Column]:
 
 def _first_report_day(day: date) -> Subquery:
     reports = Statement.objects.as_of(day).filter(incident=OuterRef("pk"), kind__in=LEAK_REPORTS)
-    return Subquery(reports.values(first_day=F("sending_day")).values("first_day")[:1])
+    return Subquery(reports.values_list(F("sending_day"))[:1])
 
 
 def _report_status(day: date) -> Case:

@@ -6,8 +6,8 @@ from datetime import date
 from functools import partial
 from typing import Any
 
-from django.db.models import Exists, F, OuterRef, Q, QuerySet
-from django.db.models.functions import Coalesce
+from django.db.models import Exists, F, OuterRef, Q, QuerySet, TextField, Value
+from django.db.models.functions import Cast, Coalesce, NullIf
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
@@ -20,14 +20,14 @@ from nerima_core.history.result_cache import ResultCache
 from nerima_core.organization import rules
 from nerima_core.organization.department_names import full_name_of
 from nerima_core.organization.models import Department
-from nerima_core.web.columns import ASCENDING, Column, ColumnKind, field_columns
+from nerima_core.web.columns import ASCENDING, Column, ColumnKind, extra_column, field_columns
 from nerima_core.web.filters import OWN, ChipFilter, LinkFilter, SearchFilter, count_each
 from nerima_core.web.routes import link_to
 from nerima_core.web.version_columns import old_text_match_html, state_chips, state_text
 from registry.activities import statistics
 from registry.activities.count_columns import GROUP, count_columns
 from registry.activities.custom_fields.lists import with_custom_columns
-from registry.activities.models import ActivityVersion
+from registry.activities.models import ActivityVersion, Collection
 from registry.activities.search import VERSIONS
 from registry.activities.sheets import BATCH
 from registry.filing.procedure.list_states import STATES, USUAL_STATE, state_conditions
@@ -39,7 +39,18 @@ _NUMBER, _OWNER = Coalesce("activity__number", "number_as_printed"), full_name_o
 _EXTRA = [
     *field_columns(ActivityVersion, "purpose"),
     *(replace(column, unknown=(None,)) for column in field_columns(ActivityVersion, "started_on")),
-    *field_columns(ActivityVersion, "items", "has_sensitive", "has_deceased", group="個人情報"),
+    extra_column("現在の内容になった日", "valid_from", ColumnKind.DATE),
+    *field_columns(ActivityVersion, "subjects", "items", "has_sensitive", "has_deceased", group="個人情報"),
+    extra_column(
+        "収集の方法",
+        NullIf(Cast("collected_from", TextField()), Value("[]"), output_field=TextField()),
+        ColumnKind.CHOICE,
+        choices=dict(Collection.choices),
+        unknown=(None,),
+        is_multiple=True,
+        has_few_values=True,
+        group="個人情報",
+    ),
 ]
 # The figures of the filters read the whole register, which seldom changes.
 _COUNTED: ResultCache[Any] = ResultCache()

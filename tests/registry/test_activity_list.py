@@ -9,11 +9,12 @@ from django.test.utils import CaptureQueriesContext
 
 from nerima_core.exchange.lives import Life
 from nerima_core.history.write_context import SYSTEM
+from nerima_core.organization.models import Role
 from registry.activities.migrating import migrate_activities
 from registry.activities.services import abolish_activity, register_activity
 from tests.ending import end_transaction
 from tests.exported import read_table
-from tests.organization.factories import DepartmentFactory, OrganFactory
+from tests.organization.factories import DepartmentFactory, OrganFactory, person
 from tests.registry.factories import (
     activity_draft,
     change_of,
@@ -265,3 +266,12 @@ def test_paper_says_the_day_and_every_condition(ward):
     (said,) = re.findall(r'<p class="on-paper">(.*?)</p>', page, re.DOTALL)
     assert said.strip().startswith("基準日：令和6年4月1日　検索語：「保健」")
     assert ward.department.name in said
+
+
+def test_activities_are_found_by_how_they_collect_and_those_without_an_answer_are_counted(client):
+    client.force_login(person(Role.OFFICE))
+    for name, sources in [("甲", ["person"]), ("乙", ["person", "others"])]:
+        version = registered_activity(name=f"収集の見本{name}", collected_from=sources, collection_note="他の課")
+    registered_activity(name="収集の見本丙").store_as(SYSTEM, action="load_demo", collected_from=[])
+    found = client.get(URL, {"q": "収集の見本", "f.収集の方法": "本人以外から", "format": "json"}).json()
+    assert ([row["業務の名称"] for row in found["rows"]], found["unknown_count"]) == ([version.name], 1)

@@ -122,7 +122,7 @@ def further_columns(kinds: Mapping[str, RecordKind]) -> list[Column]:
         extra_column(
             "再委託",
             {part: subcontracted if kind is OUTSOURCING else not_asked for part, kind in kinds.items()},
-            choices={"1": "あり", "0": "なし", answer_columns.NOT_ASKED: answer_columns.NOT_ASKED_LABEL},
+            choices={"1": "あり", "0": "記載なし", answer_columns.NOT_ASKED: answer_columns.NOT_ASKED_LABEL},
             has_only_choices=True,
             is_counted_together=True,
         ),

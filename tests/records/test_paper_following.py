@@ -20,6 +20,7 @@ from registry.records.papers.services import papers
 from registry.records.papers.services.papers import PaperEntry
 from registry.records.papers.titles import paper_title
 from registry.records.proposals.forms.steps import AcceptForm
+from registry.records.proposals.services.steps import request_approval
 from registry.records.sheets.kinds import LINKAGE, OUT_OF_PURPOSE
 from registry.records.states import Status
 from tests.councils.sittings import sitting
@@ -252,7 +253,7 @@ def test_a_document_of_a_new_partner_is_named_and_then_gets_its_content(paper, c
 def test_the_head_sees_the_figure_and_the_attachments(paper, client):
     change_sheet(paper, flow_steps=STEPS)
     write(paper, attachments="・システム構成図\n・見本の方針")
-    proposal = carry_on(paper.proposal, Status.AWAITING_HEAD)
+    proposal = request_approval(paper.proposal, actor=SYSTEM)
     client.force_login(person(Role.HEAD, proposal.department))
     page = client.get(reverse("approve_proposal", args=[proposal.pk]), {"sheet": "2"}).text
     assert "金融機関" in page.partition("paper-flow")[2]

@@ -12,7 +12,7 @@ from nerima_core.common import municipality
 from nerima_core.common.wareki import PartialDate
 from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import SYSTEM
-from nerima_core.organization.models import Role
+from nerima_core.organization.models import Role, Ward
 from registry.records.contracts.services import renewals
 from registry.records.contracts.services.sheet_renewals import SheetInput, field_key
 from registry.records.filings.links import question_url
@@ -69,6 +69,7 @@ _rows, ward = shared(build)
 
 
 def test_a_sheet_is_not_offered_while_its_module_is_off(ward):
+    Ward(name="練馬区").save_as(SYSTEM, action="load_demo")
     switch_off("provision")
     with municipality.cache_scope(reads_on_demand=True):
         assert sheets_of(ward.department, TODAY) == [ward.use]

@@ -13,7 +13,7 @@ register(
         "custom-fields",
         CustomField,
         Group.REGISTERS,
-        "保存期間など、台帳に追加する独自の項目です。入力画面、一覧、出力および取込みに加わります。記録票以外では、様式にも印刷します。",
+        "保存期間など、台帳に追加する独自の項目です。入力画面、一覧、出力および取込みに加わります。",
         ["label", "register", "kind", _OPTIONS, "is_required", "is_public", "is_retired"],
         form=CustomFieldForm,
         note="名称を変更しても、使用を終了しても、入力済みの値は残ります。登録済みの様式は、登録した時の名称で印刷します。",

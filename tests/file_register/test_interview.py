@@ -179,9 +179,9 @@ def test_a_page_that_somebody_else_has_saved_shows_both_answers(clerk):
     answer(clerk)
     page = open_page(clerk, "answer_activity", ActivityVersion.objects.get())
     typed = ITEMS | {"item_kinds": ["family_register"]}
-    send(clerk, page, **typed)
+    send(clerk, page, **typed | {"subjects": "相談者"})
     refused = send(clerk, page, **typed | {"subjects": "受給者"})
-    assert [(one.before, one.after) for one in refused.context["differences"]] == [("申請者", "受給者")]
+    assert [(one.before, one.after) for one in refused.context["differences"]] == [("相談者", "受給者")]
 
 
 def test_a_file_is_not_filed_without_a_word_on_its_recipients(clerk):

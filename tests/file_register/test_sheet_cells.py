@@ -35,7 +35,7 @@ pytestmark = pytest.mark.usefixtures("layouts")
 OF_THE_PROCEDURE = {
     "id", "lock", "activity", "file", "department", "status", "replaces", "supersedes", "filed_with", "valid_from",
     "valid_to", "registered_on", "ends_on", "end_reason", "abolition_reason", "return_reason", "source_note", "moved",
-    "is_migrated", "is_published_copy", "persons_lowest", "persons_highest", "custom_values",
+    "is_migrated", "is_published_copy", "persons_lowest", "persons_highest", "custom_values", "keeps_files",
 }  # fmt: skip
 # Another answer, by cell. Every other cell takes a text.
 ANSWERS = {

@@ -243,9 +243,9 @@ def test_the_count_of_the_last_home_is_kept_less_ones_own_steps_but_not_for_long
 
 
 @pytest.mark.django_db
-def test_the_auditor_s_home_leads_straight_to_each_register(client):
+def test_the_auditor_s_and_the_office_s_home_lead_straight_to_each_register(client):
     routes = ["activity_list", "personal_file_list", "linkage_list", "unusual_changes"]
-    for role, expected in ((Role.AUDITOR, routes), (Role.OFFICE, [])):
+    for role, expected in ((Role.AUDITOR, routes), (Role.OFFICE, routes[:3]), (Role.CLERK, [])):
         client.force_login(person(role))
         main = client.get(reverse("home")).text.partition("<main")[2]
         assert [route for route in routes if f'href="{reverse(route)}"' in main] == expected

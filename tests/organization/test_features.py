@@ -245,7 +245,8 @@ def test_a_form_asks_for_no_entry_of_a_register_that_is_off_unless_it_holds_one(
     client.force_login(person(Role.OFFICE))
 
     def asked(response):
-        return {one.removeprefix("id_") for one in html.fromstring(response.text).xpath("//main//label/@for")}
+        labelled = html.fromstring(response.text).xpath("//main//label/@for")
+        return {re.sub(r"^id_|_\d+$", "", target) for target in labelled}
 
     before = asked(client.get(reverse(page)))
     switch_off(code)

@@ -127,10 +127,10 @@ def test_counts_each_state_in_the_filter_that_leads_to_it(ward):
     client = ward.client("担当")
     filters = client.get(URL, {"q": "指導"}).context["list"]["filters"]
     assert [chip["label"] for chip in filters] == [
-        "効力発生前 0件", "提出済 0件", "課長承認待ち 0件", "下書き 1件", "廃止 0件", "取下げ 0件",
+        "自課に絞り込む", "効力発生前 0件", "提出済 0件", "課長承認待ち 0件", "下書き 1件", "廃止 0件", "取下げ 0件",
         "要配慮個人情報 0件", "死者に関する情報 0件",
     ]  # fmt: skip
-    assert len(names(client.get(URL + filters[3]["url"]))) == 1
+    assert len(names(client.get(URL + filters[4]["url"]))) == 1
 
 
 def test_without_rows_says_so(ward):

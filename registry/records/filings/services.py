@@ -45,6 +45,8 @@ def answer_cell(record: RecordVersion, *, page: PageArguments, actor: Actor, wit
     sync_paired_dates(former, actor=actor)
     if with_pair:
         add_paired_change(record, actor=actor)
+    if not before:
+        return remaining
     for comment in waiting.all():
         if _commented_values(comment, before) != before[comment]:
             comment.store_as(actor, action="answer_comments", state=CommentState.DONE)

@@ -58,7 +58,7 @@ def decision_columns(day: date) -> list[Column]:
         column("決定の内容", partial(_results, day), choice, choices=_RESULTS, is_multiple=True),
         column("決定した日", lambda: Subquery(_last_decision(day).values("decided_on")[:1]), ColumnKind.DATE),
         column("決定までの日数", partial(_days_taken, day), ColumnKind.NUMBER),
-        column("期限の遵守", partial(_timeliness, day), choice, choices=_TIMELINESS),
+        column("期限の順守", partial(_timeliness, day), choice, choices=_TIMELINESS),
         column("期限の延長", partial(_extension, day), choice, choices=_EXTENSIONS),
         column("審査請求", partial(_last_appeal, day), choice, choices=_APPEALS),
     ]

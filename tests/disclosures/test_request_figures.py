@@ -171,7 +171,7 @@ def test_the_lists_columns_agree_with_the_tables(office, counted_by):
 
     for code in ("full", "partial", "refused", "absent", "withdrawn", "pending"):
         assert listed(**{"f.決定の内容": code}) == set(requests_behind(Figure(2024, "outcomes", code))), code
-    assert listed(**{"f.期限の遵守": "late"}) == {late.pk}
+    assert listed(**{"f.期限の順守": "late"}) == {late.pk}
     table = office.get(reverse("request_list"), {"columns": "決定までの日数", "format": "json"}).json()
     counted = {case.pk: handled(case, "request") for case in bases_of(2024)[2024].cases}
     found = {row["番号"]: row["決定までの日数"] for row in table["rows"]}

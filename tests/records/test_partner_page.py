@@ -122,7 +122,8 @@ def test_only_the_office_and_the_departments_in_the_table_read_and_change_the_co
     seen = [[any(text in client.get(url).text for text in CONTACT.values()) for url in urls] for client in clients]
     assert seen == [[True, True, False], [True, True, False], [False] * 3, [False] * 3]
     in_admin = reverse("admin:records_partner_changelist")
-    assert clients[-1].get(in_admin, {"contact_telephone__startswith": "03"}).status_code == 400
+    statuses = [clients[0].get(in_admin, query).status_code for query in ({}, {"contact_telephone__startswith": "03"})]
+    assert statuses == [200, 400]
     partner = Partner.objects.get(pk=partner.pk)
     partners.edit_partner(partner, values={"note": "見本"}, lock=partner.lock, on=today, actor=stranger)
     assert Partner.objects.values(*CONTACT).get(pk=partner.pk) == CONTACT

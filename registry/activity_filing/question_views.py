@@ -16,7 +16,7 @@ from nerima_core.common.forms import ProjectModelForm
 from nerima_core.common.views import htmx_redirect, render_form
 from nerima_core.history.conflicts import Difference
 from nerima_core.history.errors import StaleEdit
-from nerima_core.history.form_merging import merge_saved_changes
+from nerima_core.history.form_merge import merge_saved_changes
 from nerima_core.organization import features, rules
 from nerima_core.organization.http import SignedInRequest
 from nerima_core.organization.models import Department, Role

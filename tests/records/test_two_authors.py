@@ -3,7 +3,7 @@
 import pytest
 from django.urls import reverse
 
-from nerima_core.history.form_merging import merge_lines
+from nerima_core.history.form_merge import merge_lines
 from nerima_core.organization.models import Role
 from registry.records.filings.links import question_url
 from registry.records.interview.question_definitions import page_url, questions

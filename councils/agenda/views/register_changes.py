@@ -56,7 +56,7 @@ class ReportRegisterChangesView(ServiceFormView):
 
     @property
     def warning(self) -> str:
-        """What the list did not understand of its query string."""
+        """The messages on the query parameters that the list did not understand."""
         return "".join(self.change_list.query.errors.values())
 
     def get_explanation(self) -> str:

@@ -17,7 +17,7 @@ from nerima_core.common.views import htmx_redirect, render_form
 from nerima_core.common.wareki import format_date
 from nerima_core.history import conflicts
 from nerima_core.history.errors import StaleEdit
-from nerima_core.history.form_merging import merge_saved_changes
+from nerima_core.history.form_merge import merge_saved_changes
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
 from nerima_core.web import menu_counts

@@ -32,7 +32,7 @@ EXPOSURE_KINDS = {**{kind.code: kind for kind in PARTNER_KINDS}, UNCERTIFIED: OU
 
 
 class PartnerRole(TextChoices):
-    """What a company is to a record. The codes of the onward partners are those that their rows store."""
+    """The role of a company in a record. The codes of the onward partners are those that their rows store."""
 
     CONTRACTOR = "contractor", "委託先"
     SUBCONTRACTOR = "subcontractor", "再委託先"

@@ -26,7 +26,7 @@ type Trail = dict[int, object]  # lets several lookups in a ResultCache share on
 
 
 class Event(TextChoices):
-    """What happened to an entry (区分)."""
+    """The kind of change to a register entry (区分)."""
 
     NEW = "new", "新規"
     CHANGED = "changed", "変更"

@@ -13,7 +13,7 @@ from nerima_core.common.text import parse_pk
 from nerima_core.common.views import htmx_redirect
 from nerima_core.history import lost_updates
 from nerima_core.history.conflicts import Difference
-from nerima_core.history.form_merging import merge_saved_changes
+from nerima_core.history.form_merge import merge_saved_changes
 from nerima_core.organization import rules
 from nerima_core.organization.http import SignedInRequest
 from registry.filing.sheets.comment_base import CommentState

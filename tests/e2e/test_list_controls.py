@@ -10,6 +10,8 @@ def test_rarer_controls_are_folded_and_a_condition_in_use_is_not(ward):
     page.goto("/requests/")
     controls = page.locator(".list-head, .list-controls").locator(":is(a, button, summary, select):visible")
     assert [text.strip() for text in controls.all_inner_texts()] == [
+        "一覧",
+        "集計",
         "その他の操作",
         "請求を受付",
         "絞り込む",

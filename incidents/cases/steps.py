@@ -207,8 +207,9 @@ class IncidentProgress(ReportSteps, NoticeSteps, PublicationSteps):
         for update in self._owed_updates:
             if update.audience not in audiences or update.is_duty:
                 continue
-            if update.waiver:
-                step = Step(update.title, unneeded=True, note=f"行わない理由：{update.waiver}")
+            if update.is_waived:
+                note = f"行わない理由：{update.waiver}" if update.waiver else "行わないことに決定しています。"
+                step = Step(update.title, unneeded=True, note=note)
             elif update.is_cancellation:
                 url = f"{self._url('edit_tellings')}?audience={update.audience}"
                 step = Step(update.title, note=update.note, button=Button("連絡を記録", url))

@@ -44,9 +44,6 @@ _LETTER_SEQUEL = (
     "{days}でお知らせした件について、最新の内容をお知らせします。"
     "ご心配とご迷惑をおかけしましたことを、深くお詫び申し上げます。"
 )
-# For an updated letter that some of its readers receive as their first.
-_LETTER_UPDATE = "この件は、一部の方に先にお知らせしています。このお知らせは、その内容を更新したものです。"
-_UPDATE_MARK = "（更新）"
 _LABELS = {"persons": "件数・人数", "data_items": "個人情報の項目", "cause": "原因"}
 _ALL_CLEAR_HEADINGS = {"data_items": f"関係する個人情報{NO_LEAK}", "persons": "関係する件数・人数"}
 _LONGEST_TITLE = 196  # leaves room for the suffix 「（続報）」 or 「（訂正）」
@@ -59,7 +56,7 @@ class Subject:
     """One incident as an outward document describes it: its public explanation and what was announced before.
 
     `earlier_days` are the dates of the earlier documents that this one follows up; it is empty if some readers have had
-    none. `updated` names the parts that differ from the earlier documents, whoever received them.
+    none, and a letter then reads as a first letter. `updated` names the parts that differ from the earlier documents.
     """
 
     account: PublicExplanation
@@ -100,9 +97,7 @@ def title_of(subjects: Sequence[Subject], kind: str, wording: Wording) -> str:
     name = _LETTER_SUBJECT if kind == StatementKind.NOTICE else subjects[0].account.title
     ending = phrase.rpartition("}")[2]
     title = name if ending and name.endswith(ending) else phrase.replace("{title}", name)
-    if subjects[0].earlier_days:
-        return title[:_LONGEST_TITLE] + SEQUEL_MARK
-    return title[:_LONGEST_TITLE] + (_UPDATE_MARK if subjects[0].updated else "")
+    return title[:_LONGEST_TITLE] + (SEQUEL_MARK if subjects[0].earlier_days else "")
 
 
 def departments_of(subjects: Sequence[Subject]) -> str:
@@ -160,9 +155,7 @@ def _with_news_first(sections: list[DraftedSection]) -> list[DraftedSection]:
 def _lead(standard: str, subjects: Sequence[Subject], kind: str) -> str:
     if kind == StatementKind.NOTICE:
         days = "または".join(f"{format_date(day)}付け" for day in subjects[0].earlier_days)
-        if days:
-            return _joined(_LETTER_SEQUEL.format(days=days), subjects[0].updated_line)
-        return _joined(standard, _LETTER_UPDATE, subjects[0].updated_line) if subjects[0].updated else standard
+        return _joined(_LETTER_SEQUEL.format(days=days), subjects[0].updated_line) if days else standard
     lines = [standard]
     for subject in subjects:
         matter = f"「{subject.account.title}」" if subjects[1:] else "件"

@@ -6,10 +6,11 @@ from datetime import date
 from django.db import transaction
 
 from incidents.external_documents import drafts
-from incidents.external_documents.bundled_drafts import release_draft, release_offer
+from incidents.external_documents.bundled_drafts import bundle_of, release_draft, release_offer
 from incidents.external_documents.composition import ADDRESSEE
 from incidents.external_documents.drafts import REPLACES
 from incidents.models import Publication, Statement, StatementKind, StatementSection
+from incidents.public_explanation.status import explanation_status
 from incidents.publication.services.publishing import decide_publication
 from incidents.statements import services
 from incidents.statements.changes import facts_day, head_facts
@@ -89,6 +90,23 @@ def _bundle_with_letter(release: Statement, letter: Statement | None, actor: Act
     if dispatch.lead != lead:
         dispatch.lead = lead
         save(dispatch, actor, "edit_statement")
+
+
+@transaction.atomic
+def refresh_bundle(paper: Statement, *, on: date, actor: Actor) -> Statement:
+    """Refresh a draft and the one that shares its approval, so that they are still submitted together.
+
+    A draft whose text does not change keeps its approval. Raises the errors of `refresh_statement`.
+    """
+    papers = bundle_of(paper)
+    if not papers[1:] or not all(explanation_status(paper.incident).is_ready(row.kind) for row in papers):
+        return services.refresh_statement(paper, on=on, actor=actor)
+    refreshed = [services.refresh_statement(row, on=on, actor=actor) for row in papers]
+    for row in refreshed:
+        if row.account_version_id and row.account_version != drafts.version_for(row.incident, row.kind):
+            services.take_versions(row, actor, _REMAKE)
+            row.store_as(actor, action=_REMAKE)
+    return refreshed[papers.index(paper)]
 
 
 def regenerate_draft(draft: Statement, actor: Actor) -> None:

@@ -7,11 +7,12 @@ from datetime import date
 from incidents.duties.standing import duties_of
 from incidents.follow_up_notices.sent_notices import AUDIENCE_OF, Message, MessageLog, logs_of
 from incidents.follow_up_notices.snapshots import Change, compare, was_printed
+from incidents.follow_up_notices.updates import explanation_given
 from incidents.models import Audience, Incident, Reach, Statement, StatementKind
 from incidents.models.quantities import total_persons
 from incidents.models.statements import NOT_STATED, PROMPT_MARK, SEQUEL_MARK
 from incidents.public_explanation.audience_texts import differences
-from incidents.public_explanation.facts import FIGURES
+from incidents.public_explanation.facts import FIGURES, MEASURES
 from incidents.public_explanation.status import explanation_status
 from incidents.public_explanation.versions import PublicExplanation, public_actor
 from incidents.statements.date_wording import occurred_words
@@ -86,7 +87,7 @@ def sequel_readers(log: MessageLog, incident: Incident) -> list[tuple[Message, i
     behind = [
         (notice, size)
         for notice, size in notices
-        if differences(standing.held(notice.record.account_version_id), now, Audience.PERSONS)
+        if differences(explanation_given(incident, notice, standing) or now, now, Audience.PERSONS)
     ]
     return behind or notices
 
@@ -123,7 +124,24 @@ def sequel_text(report: Statement, incident: Incident) -> str:
         printed = replace(change, after=occurred_words(incident)) if change.name == "occurred" else change
         if ticks.get(f"{incident.pk}-{change.name}", True):
             lines.append(f"・{_line(printed, last)}")
-    return "\n".join(lines)
+    return "\n".join([*lines, *_measure_lines(report, last)])
+
+
+def _measure_lines(report: Statement, last: Message) -> Iterator[str]:
+    """Yield a line for the measures that were added, replaced or dropped since the last report, if it recorded them.
+
+    A former measure is free text, so it is not quoted.
+    """
+    if "measures" not in last.record.facts:
+        return
+    before = {alphanumerics(text) for text in last.record.facts["measures"]}
+    now = {alphanumerics(row.text): row.text for row in facts_of(report.incident, report.paper_day).measures}
+    new = "　".join(line for key, text in now.items() if key not in before for line in text.splitlines())
+    is_dropped = bool(before - now.keys())
+    if new:
+        yield f"・{MEASURES}：{new}{'（前回の措置を変更）' if is_dropped else ''}"
+    elif is_dropped:
+        yield f"・{MEASURES}：前回の措置{'の一部' if now else ''}を取りやめ"
 
 
 def _criteria_change(report: Statement, last: Message) -> Iterator[Change]:

@@ -7,7 +7,7 @@ from datetime import date
 
 from incidents.duties.standing import duties_of
 from incidents.follow_up_notices.sent_notices import logs_of
-from incidents.follow_up_notices.updates import Update, explanation_updates
+from incidents.follow_up_notices.updates import CAUSE_OWED, Update, explanation_updates, lacks_cause
 from incidents.models import Audience, Incident, Recovery
 from incidents.models.incidents import HARMS
 from incidents.public_explanation.audience_texts import POSTING, PUBLIC, differences, is_progress
@@ -52,8 +52,22 @@ def questions_about(
     if standing.may_be_untrue or not any(message.paper and not message.version for message in log.messages):
         asked = [Audience.PERSONS, Audience.PRESS, POSTING]
     updates = explanation_updates(incident, duties, log, standing, account, asked)
-    news = [update for update in updates if (update.key, update.values) not in answered and not update.waiver]
+    news = [update for update in updates if (update.key, update.values) not in answered and not update.is_waived]
     return [Question(update, _needs_reason(update, account, standing)) for update in news]
+
+
+def still_owed(incident: Incident, standing: ExplanationStatus, on: date) -> list[str]:
+    """Return the keys to store in a first version's `asked` if a call that the law required did not give the cause.
+
+    The cause is a required item of the notice (規則第45条), so telling it stays a task without any question.
+    """
+    if standing.first:
+        return []
+    notices = [notice for notice, _ in logs_of((incident.pk,))[incident.pk].last_notices()]
+    calls = [notice for notice in notices if notice.reach and not notice.paper]
+    if any(lacks_cause(call, incident.cause) for call in calls) and duties_of(incident, on).notice.articles:
+        return [Audience.PERSONS, CAUSE_OWED]
+    return []
 
 
 def possible_questions(

@@ -31,6 +31,9 @@ def record_paper(paper: Statement, *, actor: Actor, action: str = "issue_stateme
             snapshot = replace(
                 snapshot, coverage=replace(snapshot.coverage, item_additions=incident.item_additions - 1)
             )
+        if paper.law:
+            measures = list(incident.measures.in_use().values_list("text", flat=True))
+            snapshot = replace(snapshot, facts={**snapshot.facts, "measures": measures})
         _store(FactRecord(incident=incident, statement=paper, account_version_id=version), snapshot, actor, action)
 
 

@@ -13,14 +13,15 @@ from incidents.duties.standing import Duties
 from incidents.duties.tasks import report_task_fields, shared_duties
 from incidents.follow_up_notices.sent_notices import logs_of
 from incidents.follow_up_notices.updates import REVIEW, Update, may_owe_update, possibly_needing_updates, updates_of
-from incidents.models import LEAK_REPORTS, Audience, Incident, StatementKind, TimelineEvent
+from incidents.models import LEAK_REPORTS, Audience, Incident, Measure, StatementKind, TimelineEvent
 from incidents.public_explanation.audience_texts import PUBLIC
 from incidents.public_explanation.status import explanation_statuses, explanation_url
 from nerima_core.common.breach_rules import Law
 from nerima_core.web.tasks import Priority, Task, TaskSource, register
 from nerima_core.web.tasks.start_dates import last_of, last_written
 
-_NEW_FACTS = TimelineEvent.history.filter(incident=OuterRef("pk"), is_unread=True)
+# Editing a timeline event or a measure does not write the incident's own row, as a change of any other fact does.
+_ROW_EDITS = [last_of(model.history.filter(incident=OuterRef("pk"))) for model in (TimelineEvent, Measure)]
 
 
 class PendingUpdates(NamedTuple):
@@ -56,7 +57,7 @@ class UpdatesOwed(TaskSource):
     can_return = True
     related = ["kind", "partner", "department__parent"]
     queryset = possibly_needing_updates(Incident.objects.all())
-    arose = Greatest(last_written(Incident), Coalesce(last_of(_NEW_FACTS), last_written(Incident)))
+    arose = Greatest(last_written(Incident), *(Coalesce(edit, last_written(Incident)) for edit in _ROW_EDITS))
 
     def read(self, rows: QuerySet) -> list[PendingUpdates]:
         cases = list(super().read(rows.filter(self.shared("incidents to judge", needing_duty_check))))
@@ -82,7 +83,8 @@ class UpdatesOwed(TaskSource):
         if reviews := [update for update in others if update.audience == REVIEW]:
             words = {"verb": "対外説明を見直す", "button": "見直し", "step_url": explanation_url(case)}
             # The review decides whether a legally required notice is due again, so no other task may hide it.
-            yield PendingUpdates(case, reviews, words | ({"duty": reviews[0].title} if duties.notice.articles else {}))
+            is_duty = duties.notice.articles and not reviews[0].is_left_open
+            yield PendingUpdates(case, reviews, words | ({"duty": reviews[0].title} if is_duty else {}))
         elif [update.key for update in others] == [PUBLIC]:
             url = reverse("decide_publication", args=[case.pk])
             yield PendingUpdates(case, others, {"verb": "事故の公表内容を訂正する", "button": "訂正", "step_url": url})
@@ -95,7 +97,8 @@ class UpdatesOwed(TaskSource):
         fields = {"step_url": reverse("waive_update", args=[row.incident.pk])} | row.words
         law = row.updates[0].law
         approvals = awaited_approvals(self, row.incident, LEAK_REPORTS if law else [StatementKind.NOTICE], law)
-        return self.line(row.incident, detail=f"{titles}（変更：{labels}）", approvals=approvals, **fields)
+        detail = row.updates[0].note if row.updates[0].is_left_open else f"{titles}（変更：{labels}）"
+        return self.line(row.incident, detail=detail, approvals=approvals, **fields)
 
 
 def _legal_task_fields(update: Update, duties: Duties) -> dict[str, str]:

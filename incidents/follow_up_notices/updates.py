@@ -14,15 +14,17 @@ from incidents.follow_up_notices.snapshots import Change, Snapshot, compare, cur
 from incidents.models import AccountVersion, Audience, FactRecord, Incident, IncidentStatus, Statement, StatementKind
 from incidents.models.statements import disposed_incidents
 from incidents.public_explanation.audience_texts import ITEMS, POSTING, PUBLIC, differences, only_adds
-from incidents.public_explanation.facts import CAUSE
+from incidents.public_explanation.facts import CAUSE, PRESUMED
+from incidents.public_explanation.open_investigations import left_open
 from incidents.public_explanation.status import ExplanationStatus, explanation_status
-from incidents.public_explanation.versions import PublicExplanation
+from incidents.public_explanation.versions import LABELS, UNDER_INVESTIGATION, PublicExplanation
 from incidents.publication import substitute_notices
 from nerima_core.common.breach_rules import Law
 from nerima_core.history.fact_snapshots import ChangedFact
 from nerima_core.printing.prose.placeholders import alphanumerics
 
 REVIEW = "account"  # a pseudo-audience: the explanation needs review (要見直し) and someone was informed
+CAUSE_OWED = "cause"  # in a first version's `asked`: the calls before it did not give the cause
 _TITLES: dict[str, str] = {
     REVIEW: "対外説明の見直し",
     Audience.STATE: f"{COMMISSION}への続報",
@@ -42,6 +44,7 @@ class Update:
     `is_duty`: it is also one of the incident's legal duties, and uses that duty's task and step.
     `is_posting`: it concerns the press release on the public page. `to_post` is a later release that is still true.
     `persons`: how many persons received an outdated notice, if they were counted.
+    `is_left_open`: nothing changed, but the closed incident's explanation still says 調査中 (under investigation).
     """
 
     incident: Incident
@@ -54,6 +57,7 @@ class Update:
     is_posting: bool = False
     to_post: Statement | None = None
     persons: int = 0
+    is_left_open: bool = False
 
     @property
     def key(self) -> str:
@@ -72,6 +76,8 @@ class Update:
     @property
     def note(self) -> str:
         labels = "、".join(change.label for change in self.changes)
+        if self.is_left_open:
+            return f"終了した事故の対外説明（{labels}）が、「{UNDER_INVESTIGATION}」のままです。"
         if self.audience == REVIEW:
             return f"伝えた後に、事実（{labels}）が変わりました。対外説明を見直してください。"
         verb = _VERBS[self.audience]
@@ -91,20 +97,22 @@ class Update:
         return [[change.label, change.before, change.after] for change in self.changes]
 
     @property
-    def waiver(self) -> str:
-        """The office's reason for not sending this update, or "" if there is none that covers all of its current
-        changes.
-        """
+    def is_waived(self) -> bool:
+        """Whether the office has decided not to send this update, with all of its current changes."""
         waiver = (self.incident.waived_updates or {}).get(self.key)
         if not waiver:
-            return ""
+            return False
         waived = {(label, alphanumerics(after)) for label, _before, after in waiver["values"]}
-        holds = all((change.label, alphanumerics(change.after)) in waived for change in self.changes)
-        return waiver["reason"] if holds else ""
+        return all((change.label, alphanumerics(change.after)) in waived for change in self.changes)
+
+    @property
+    def waiver(self) -> str:
+        """The office's reason for not sending this update, or "" if it is not waived or no reason was given."""
+        return (self.incident.waived_updates or {})[self.key]["reason"] if self.is_waived else ""
 
     @property
     def is_task(self) -> bool:
-        return not (self.is_duty or self.waiver)
+        return not (self.is_duty or self.is_waived)
 
 
 def possibly_needing_updates(incidents: QuerySet[Incident]) -> QuerySet[Incident]:
@@ -202,12 +210,36 @@ def _review(incident: Incident, duties: Duties, log: MessageLog, standing: Expla
     has_paper = any(message.paper and message.audience != Audience.STATE for message in log.messages)
     if standing.may_be_untrue and (standing.page or has_paper or called):
         yield Update(incident, REVIEW, standing.changes)
-    elif (
-        called
-        and not standing.rows
-        and alphanumerics(incident.cause) not in ("", alphanumerics(called[0].record.facts["cause"]))
-    ):
+    elif called and not standing.rows and lacks_cause(called[0], incident.cause):
         yield Update(incident, REVIEW, [ChangedFact(CAUSE, called[0].record.facts["cause"], incident.cause)])
+    elif parts := left_open(incident, standing):
+        texts = [ChangedFact(LABELS[name], getattr(standing.version, name), "") for name in parts]
+        yield Update(incident, REVIEW, texts, is_left_open=True)
+
+
+def lacks_cause(notice: Message, cause: str) -> bool:
+    """Return whether `cause` is known and was not the incident's cause when the notice was recorded."""
+    return alphanumerics(cause) not in ("", alphanumerics(notice.record.facts["cause"]))
+
+
+def explanation_given(incident: Incident, message: Message, standing: ExplanationStatus) -> PublicExplanation | None:
+    """Return the public explanation that the message's audience has, which is empty if that is unknown.
+
+    Persons who were called or visited before the first version count as having it. Return None for them until it is
+    confirmed.
+    """
+    if message.version or message.paper:
+        return standing.held(message.version)
+    if (first := standing.first) is None:
+        return None
+    account = PublicExplanation.of(first)
+    if CAUSE_OWED in first.asked:
+        is_untold = lacks_cause(message, first.facts[CAUSE].removesuffix(PRESUMED))
+        return replace(account, cause="") if is_untold else account
+    # They do not have a first version that the office decided to tell them of, or one that the upgrade made.
+    if Audience.PERSONS in first.asked or (incident.predates_accounts and first == standing.rows[0]):
+        return PublicExplanation()
+    return account
 
 
 def explanation_updates(
@@ -226,8 +258,9 @@ def explanation_updates(
     """
 
     def news(message: Message | None, key: str) -> list[ChangedFact]:
-        is_compared = message is not None and (message.version or key in asked)
-        return differences(standing.held(message.version), account, key) if message and is_compared else []
+        if message is None or not (message.version or key in asked):
+            return []
+        return differences(explanation_given(incident, message, standing) or account, account, key)
 
     updates = []
     # If everybody must be notified again, that legal duty is already a task, and only an exemption ends it.

@@ -11,8 +11,9 @@ from typing import NamedTuple
 from incidents.duties.coverage import items_in, names_my_number
 from incidents.models import Counted, SecondaryDamage
 from incidents.public_explanation.facts import DAMAGE, FIGURES, ITEMS, KIND, MY_NUMBER, IncidentRows, facts_in
+from incidents.public_explanation.open_investigations import left_open
 from incidents.public_explanation.status import ExplanationStatus
-from incidents.public_explanation.versions import LABELS, PARTS, PublicExplanation
+from incidents.public_explanation.versions import LABELS, PARTS, UNDER_INVESTIGATION, PublicExplanation
 from incidents.rereading.account_marks import outdated_copies, outdated_parts
 from incidents.rereading.counts import figures_in, former_counts
 from incidents.rereading.topics import describe
@@ -120,11 +121,16 @@ def _outdated_texts(
     now = facts_in(source) | answers
     kept = outdated_parts(account, standing.rows, now)
     copied = outdated_copies(account, standing.last, source.incident.pk, answers, now)
+    stays = f"「{UNDER_INVESTIGATION}」のままでよい"
+    for name in left_open(source.incident, standing, account):
+        if name not in copied | kept:
+            yield TextWarning(f"open:{name}", f"対応は終了したが、「{LABELS[name]}」は{stays}", part=name)
     for name, changes in (copied | kept).items():
         # The key includes a digest of the facts, so that a confirmation expires when they change again.
         digest = hashlib.sha256(str([change.after for change in changes]).encode()).hexdigest()[:12]
         subject = f"「{LABELS[name]}」の入力後" if name in kept else f"「{LABELS[name]}」に写した文の入力後"
-        sentence = f"{subject}に{describe(changes)}が変わったが、この記載で正しい"
+        verdict = stays if UNDER_INVESTIGATION in getattr(account, name) else "この記載で正しい"
+        sentence = f"{subject}に{describe(changes)}が変わったが、{verdict}"
         yield TextWarning(f"outdated:{name}:{digest}", sentence, part=name)
 
 

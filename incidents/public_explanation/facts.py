@@ -35,6 +35,7 @@ DAMAGE = "二次被害"
 CAUSE = "原因"
 COURSE = "経緯"
 MEASURES = "再発防止策"
+PRESUMED = "（推定）"  # follows a cause that is not confirmed
 _ANY_UNIT = "件"  # replaces a nonstandard unit that a department entered
 
 
@@ -108,14 +109,19 @@ def facts_in(source: IncidentRows) -> dict[str, str]:
         DAMAGE: incident.get_secondary_damage_display(),
         "二次被害の内容": incident.secondary_damage_note,
         CAUSE: cause_words(incident),
-        COURSE: "\n".join("　".join(filter(None, [row.day.told(), row.time, row.text])) for row in source.events),
+        COURSE: "\n".join(event_line(row, row.text) for row in source.events),
         MEASURES: "\n".join(measure.text for measure in source.measures),
     }
 
 
+def event_line(event: TimelineEvent, text: str) -> str:
+    """Return the timeline event's line in the fact 経緯, with `text` as its text."""
+    return "　".join(filter(None, [event.day.told(), event.time, text]))
+
+
 def cause_words(incident: Incident) -> str:
     is_presumed = incident.cause and incident.cause_certainty == CauseCertainty.PRESUMED
-    return f"{incident.cause}（推定）" if is_presumed else incident.cause
+    return incident.cause + PRESUMED if is_presumed else incident.cause
 
 
 def public_facts(source: IncidentRows, count_labels: Mapping[str, str]) -> dict[str, Any]:

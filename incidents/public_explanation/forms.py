@@ -17,7 +17,15 @@ from incidents.public_explanation.facts import FIGURES, entered_count_labels, so
 from incidents.public_explanation.services import Answer, ExplanationInput, checkbox_name, is_investigated, version_from
 from incidents.public_explanation.status import explanation_status, stamp_of
 from incidents.public_explanation.text_suggestions import opening_texts, suggested_texts
-from incidents.public_explanation.versions import HARMED, INVESTIGATED, LABELS, PARTS, PublicExplanation, required_parts
+from incidents.public_explanation.versions import (
+    HARMED,
+    INVESTIGATED,
+    LABELS,
+    PARTS,
+    UNDER_INVESTIGATION,
+    PublicExplanation,
+    required_parts,
+)
 from incidents.rereading.forms import ConfirmationsField
 from incidents.rereading.topics import ACCOUNT_PARTS
 from nerima_core.common.validators import long_text
@@ -26,11 +34,13 @@ from nerima_core.printing.prose.placeholders import alphanumerics
 from nerima_core.web.forms import StepForm, textarea_field
 
 COPY = "copy"  # name of the buttons that copy a suggestion without JavaScript
+_EMPTY_PARTS = "empty"  # the key of the copy button that fills every empty field
 _OPENED_WITH = "opened_with"  # the ID of the version that the page was opened with, or 0
 _IN_VIEW = ("summary", "state", "damage", "damage_note", "cause", "measures")
 _INTERNAL = "所管課の記載（内部用）"
 _PROPOSED = "文案"
 _WITHOUT_TYPED_TEXT = ("title", "summary", "advice", "contact")
+_LETTERS_IN_A_ROW = 32
 _FILLED_IN = ("title", "contact")
 _NOTES = {
     "summary": "各欄は、です・ます体で入力します。写した文も、そのまま記載されます。",
@@ -94,9 +104,11 @@ class ExplanationFormBase(StepForm):
         self.initial[_OPENED_WITH] = self.standing.last.pk if self.standing.last else 0
         self._set_aside: dict[str, str] = {}
         self._ticks: dict[str, str] = {}
+        self._copied: list[str] = []
         if self.is_bound:
             self._take_saved_texts()
             self._take_copy()
+        self._fit_text_fields()
 
     def _take_saved_texts(self) -> None:
         """Replace each submitted text that another user has changed since the page was opened with the saved one.
@@ -156,12 +168,35 @@ class ExplanationFormBase(StepForm):
             )
 
     def _take_copy(self) -> None:
-        for name in (*self._parts, *self._words):
-            for offer in self._offers(name):
-                if offer.key == self.data.get(COPY):
-                    typed: Any = copy(self.data)
-                    typed[self.add_prefix(name)] = offer.text
-                    self.data = typed
+        pressed = self.data.get(COPY)
+        names = (*self._parts, *self._words)
+        texts = {name: offer.text for name in names for offer in self._offers(name) if offer.key == pressed}
+        if pressed == self.fill_key:
+            texts = self.empty_part_offers
+        if texts:
+            typed: Any = copy(self.data)
+            for name, text in texts.items():
+                typed[self.add_prefix(name)] = text
+            self.data = typed
+            self._copied = list(texts)
+
+    @property
+    def fill_key(self) -> str:
+        return self.add_prefix(_EMPTY_PARTS)
+
+    @property
+    def empty_part_offers(self) -> dict[str, str]:
+        """The first suggested text of each empty field that has one, by field name."""
+        empty = [name for name in (*self._parts, *self._words) if not self._typed(name)]
+        return {name: offers[0].text for name in empty if (offers := self._offers(name))}
+
+    def _fit_text_fields(self) -> None:
+        """Make each text field tall enough for its text, for browsers that do not resize it by themselves."""
+        for name in self._parts:
+            widget = self.fields[name].widget
+            if isinstance(widget, forms.Textarea):
+                lines = sum(1 + len(line) // _LETTERS_IN_A_ROW for line in self._typed(name).splitlines())
+                widget.attrs["rows"] = max(2, lines)
 
     def add_warning_checkboxes(self) -> None:
         """Add checkboxes to confirm each warning about the explanation's text.
@@ -244,7 +279,7 @@ class ExplanationFormBase(StepForm):
         for field, offers, tick, set_aside in self.folded_boxes:
             concerned = (FIGURES,) if field.name in self._words else ACCOUNT_PARTS[field.name].facts
             is_new = field.name in self.needed and not self._stored[field.name]
-            is_copied = any(offer.key == self.data.get(COPY) for offer in offers)
+            is_copied = field.name in self._copied
             had_advice = self.standing.last and self.standing.last.advice
             is_baseless = field.name == "advice" and changed and had_advice and not offers
             is_marked = tick is not None or set_aside or field.errors
@@ -280,6 +315,8 @@ class ExplanationForm(ExplanationFormBase):
         total = total_persons(self.source.counts)
         if total and total.value and question.update.persons > total.value:
             self.fields[f"tells_{key}"].help_text = "対象から外れた方を含みます。その方への連絡も判断してください。"
+        if key == Audience.PERSONS and self.source.incident.cause and UNDER_INVESTIGATION in self._typed("cause"):
+            self.fields[f"tells_{key}"].help_text += "事故の原因は入力済みですが、「原因」は「調査中」のままです。"
         self.fields[f"reason_{key}"] = textarea_field(f"行わない理由（{_QUESTIONS[key][0]}）", 1, required=False)
         reason = "公開しません" if key in (PUBLIC, POSTING) else "経過が加わったのみの場合は不要"
         self.optional_notes = self.optional_notes | {f"tells_{key}": "文を改めた場合に選択", f"reason_{key}": reason}

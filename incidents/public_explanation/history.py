@@ -14,6 +14,9 @@ def against_former_version(entry: HistoryEntry) -> HistoryEntry:
     version = entry.row
     if not isinstance(version, AccountVersion):
         return entry
+    if entry.before and entry.before.facts != entry.after.facts:
+        labels = [label for label, text in entry.after.facts.items() if text != entry.before.facts.get(label)]
+        return replace(entry, changes=[Change("表現のみの変更（見直し不要）", "", "、".join(labels))])
     if entry.before and not entry.after.is_on_page:  # the entry of the replacing version shows the change
         return replace(entry, changes=[])
     earlier = AccountVersion.history.filter(incident=version.incident_id, id__lt=version.pk).order_by("id")

@@ -11,13 +11,20 @@ from typing import NamedTuple
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from incidents.follow_up_notices.questions import Question, questions_about
+from incidents.follow_up_notices.questions import Question, questions_about, still_owed
 from incidents.models import AccountVersion, Incident, IncidentStatus, SecondaryDamage, StatementKind
 from incidents.occurrence import format_month
 from incidents.public_explanation.checks import TextWarning, explanation_warnings, omitted_items, texts_of
 from incidents.public_explanation.facts import IncidentRows, entered_count_labels, facts_in, public_facts, source_of
 from incidents.public_explanation.status import ExplanationStatus, explanation_status, stamp_of
-from incidents.public_explanation.versions import INVESTIGATED, LABELS, PARTS, PublicExplanation, required_parts
+from incidents.public_explanation.versions import (
+    INVESTIGATED,
+    LABELS,
+    PARTS,
+    UNDER_INVESTIGATION,
+    PublicExplanation,
+    required_parts,
+)
 from incidents.statements.staff_names import NamesStaff, staff_names
 from nerima_core.history.errors import StalePage
 from nerima_core.history.write_context import Actor
@@ -25,17 +32,17 @@ from nerima_core.organization.locks import lock_and_authorize
 
 ACTION = "confirm_account"
 _REACHABLE = re.compile(r"(?:\d[-‐−－ー()（） ]{0,2}){10}|電話\D{0,4}\d")
-_PROGRESS = "経過が加わったのみのため"
 
 
 class Answer(NamedTuple):
     """The office's decision whether to tell an earlier audience that an incident's public explanation has changed.
 
-    `reason` says why not.
+    `reason` says why not. `is_by_rule` marks a "no" that the page states as its rule, and that needs no reason.
     """
 
     tells: bool
     reason: str = ""
+    is_by_rule: bool = False
 
 
 @dataclass(frozen=True)
@@ -115,7 +122,8 @@ def confirm_account(incident: Incident, *, wording: ExplanationInput, on: date, 
     if is_same and not version.ticked_parts:
         return last
     version.no_names = [*last.no_names, *(doubt.key for doubt in doubts if doubt.is_name)]
-    version.asked = sorted({*last.asked, *(question.update.key for question in questions)})
+    asked = [question.update.key for question in questions]
+    version.asked = sorted({*last.asked, *asked, *still_owed(incident, standing, on)})
     version.number = 1 + sum(row.number is not None for row in standing.rows)
     version.store_as(actor, action=ACTION, confirmed_on=on)
     _store_answers(incident, questions, wording.answers, actor)
@@ -167,7 +175,8 @@ def _part_errors(account: PublicExplanation, wording: ExplanationInput, standing
 def _warning_errors(unticked: Sequence[TextWarning]) -> dict[str, str]:
     faults = {}
     for doubt in unticked:
-        subject = f"「{LABELS[doubt.part]}」は、事実が変わる前の文です" if doubt.part else "確認が必要な語があります"
+        state = f"「{UNDER_INVESTIGATION}」のままです" if doubt.key.startswith("open:") else "、事実が変わる前の文です"
+        subject = f"「{LABELS[doubt.part]}」は{state}" if doubt.part else "確認が必要な語があります"
         faults[checkbox_name(doubt.part)] = f"{subject}。文を改めるか、このままでよい場合はチェックを入れてください。"
     return faults
 
@@ -187,7 +196,9 @@ def _answer_errors(questions: Sequence[Question], answers: Mapping[str, Answer])
         labels = "、".join(change.label for change in question.update.changes)
         if key not in answers:
             faults[f"tells_{key}"] = f"伝えた内容と異なる点があります（{labels}）。改めて伝えるかを選択してください。"
-        elif question.needs_reason and not (answers[key].tells or answers[key].reason.strip()):
+        elif question.needs_reason and not (
+            answers[key].tells or answers[key].is_by_rule or answers[key].reason.strip()
+        ):
             faults[f"reason_{key}"] = f"改めて伝えない理由を入力してください（異なる点：{labels}）。"
     return faults
 
@@ -195,9 +206,9 @@ def _answer_errors(questions: Sequence[Question], answers: Mapping[str, Answer])
 def _store_answers(
     incident: Incident, questions: Sequence[Question], answers: Mapping[str, Answer], actor: Actor
 ) -> None:
-    """Store on the incident the reason for each audience that will not be told of its changed explanation.
+    """Store on the incident a waiver, with any reason given, for each audience that will not be told of the change.
 
-    The stored reason of an audience that will be told is cleared, so that it gets a task. The incident's lock is
+    The stored waiver of an audience that will be told is cleared, so that it gets a task. The incident's lock is
     bumped, so that anyone editing it sees the change.
     """
     waivers = dict(incident.waived_updates or {})
@@ -208,7 +219,8 @@ def _store_answers(
             waivers.pop(update.key, None)
             incident.owes_updates |= incident.status == IncidentStatus.CLOSED
         else:
-            waivers[update.key] = {"reason": answer.reason.strip() or _PROGRESS, "values": update.values}
-            reasons.append(f"{update.title}を行わない理由：{waivers[update.key]['reason']}")
+            reason = answer.reason.strip()
+            waivers[update.key] = {"reason": reason, "values": update.values}
+            reasons += [f"{update.title}を行わない理由：{reason}"] if reason else []
     incident.check_lock(incident.lock)
     incident.store_as(actor, action=ACTION, reason="\n".join(reasons), waived_updates=waivers or None)

@@ -14,7 +14,7 @@ from incidents.models import AccountVersion, Incident
 from incidents.public_explanation.audience_texts import only_adds
 from incidents.public_explanation.facts import MEASURES, IncidentRows, facts_in, sources_of
 from incidents.public_explanation.versions import LABELS, PublicExplanation
-from incidents.rereading.account_marks import outdated_parts
+from incidents.rereading.account_marks import facts_known_to, outdated_parts
 from nerima_core.common.request_cache import remember, request_cached
 from nerima_core.history.errors import DomainError
 from nerima_core.history.fact_snapshots import ChangedFact
@@ -51,6 +51,10 @@ class ExplanationStatus:
         draft follows it.
         """
         return self.last if self.last and self.last.number else None
+
+    @property
+    def first(self) -> AccountVersion | None:
+        return next((row for row in self.rows if row.number), None)
 
     @property
     def account(self) -> PublicExplanation | None:
@@ -117,8 +121,8 @@ def explanation_statuses(incidents: Sequence[Incident]) -> dict[int, Explanation
         rows[row.incident_id].append(row)
     standings = dict.fromkeys((incident.pk for incident in incidents), ExplanationStatus())
     for key, source in sources_of([incident for incident in incidents if incident.pk in rows]).items():
-        then = rows[key][-1].facts
         now = facts_in(source)
+        then = facts_known_to(rows[key][-1], now)
         changed = [label for label in now if label in then and then[label].split() != now[label].split()]
         standings[key] = ExplanationStatus(
             rows[key], [ChangedFact(label, then[label], now[label]) for label in changed]

@@ -2,6 +2,7 @@
 
 from incidents.duties.standing import Duties
 from incidents.models import Incident, StatementKind
+from incidents.public_explanation.open_investigations import describe_parts, left_open
 from incidents.public_explanation.status import ExplanationStatus, explanation_url
 from incidents.publication import publishing
 from nerima_core.common.wareki import month_day
@@ -36,6 +37,8 @@ def explanation_step(incident: Incident, standing: ExplanationStatus, *, must_re
     """
     button = explanation_button(incident, standing)
     version = standing.version
+    if not standing.may_be_untrue and (parts := left_open(incident, standing)):
+        return Step(_TITLE, note=f"{describe_parts(parts)}を改めるか、このままとするかを決めます。", button=button)
     if standing.needs_review and (version or must_review):
         note = f"要見直し：{'、'.join(change.label for change in standing.changes)}が変わりました。"
         return Step(_TITLE, optional=not standing.may_be_untrue, note=note, button=button)

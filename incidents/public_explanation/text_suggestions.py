@@ -27,7 +27,8 @@ from incidents.models import (
 from incidents.models.choices import Harm, PaymentMeans
 from incidents.models.incidents import HARMS
 from incidents.public_explanation.facts import IncidentRows, cause_words, entered_count_labels
-from incidents.public_explanation.versions import PARTS
+from incidents.public_explanation.status import explanation_status
+from incidents.public_explanation.versions import PARTS, UNDER_INVESTIGATION, PublicExplanation
 from incidents.statements.contacts import contact_on, first_non_school
 from incidents.statements.form_items import other_organ
 from incidents.timeline import printed_rows
@@ -112,6 +113,16 @@ def opening_texts(source: IncidentRows, last: AccountVersion | None) -> tuple[di
         return parts, {}
     parts |= {"summary": incident.summary, "cause": incident.cause, "actor_note": incident.actor_note}
     return parts, {word: word for word in entered_count_labels(source.counts)}
+
+
+def explained_facts(incident: Incident) -> dict[str, str]:
+    """Return the cause and the measures that the confirmed explanation states, by name, without empty or open ones.
+
+    Forms that ask for these facts start with them, so that the office does not enter them twice.
+    """
+    account = explanation_status(incident).account or PublicExplanation()
+    texts = {"cause": account.cause, "measures": account.measures}
+    return {name: text for name, text in texts.items() if text and UNDER_INVESTIGATION not in text}
 
 
 def built_summary(incident: Incident) -> str:
@@ -240,19 +251,24 @@ def built_advice(incident: Incident, *, asks_deletion: bool, warns_of_fraud: boo
 
 
 def _contact(incident: Incident, day: date) -> str:
-    """Return the contact details last used for the reporting department, or a default with a blank telephone number."""
+    """Return the contact details that were last confirmed for the reporting department, or for its contact department.
+
+    A school's contact department is the section that oversees it. If neither has any, the telephone number is blank.
+    """
     ours = municipality.current()
     sender = other_organ(Statement(incident=incident))
-    used = AccountVersion.objects.filter(incident__department=incident.department).exclude(contact="")
+    used = AccountVersion.objects.exclude(contact="").values_list("contact", flat=True)
     if sender:
         # Earlier releases suggested the privacy office under any organ's name, and stored explanations still have that.
         used = used.exclude(contact__startswith=f"{sender}　{ours.office}")
-    if incident.department and (last := used.values_list("contact", flat=True).last()):
+    if incident.department and (last := used.filter(incident__department=incident.department).last()):
         return str(contact_on(last, day))
     name = f"{ours.name}　{ours.office}"
     if unit := _contact_department(incident, sender or organ_name(), day):
         organ = organ_name(unit)
         name = f"{ours.name if organ == organ_name() else organ}　{unit.full_name}"
+    if last := used.filter(contact__startswith=name).last():
+        return str(contact_on(last, day))
     return f"{name}\n{ours.address}".strip() + "\n電話　"
 
 

@@ -15,6 +15,7 @@ PARTS = (
 )  # fmt: skip
 LABELS = {name: str(getattr(AccountVersion, name).field.verbose_name) for name in PARTS}
 INVESTIGATED = "open"  # secondary damage (二次被害) that is under investigation (調査中)
+UNDER_INVESTIGATION = "調査中"  # the word by which a text says so
 HARMED = (SecondaryDamage.HAPPENED, SecondaryDamage.FEARED)
 _ALWAYS_REQUIRED = ("summary", "cause")
 _REQUIRED_FOR: dict[str, tuple[str, ...]] = {

@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from incidents.models import AccountVersion
+from incidents.public_explanation.facts import CAUSE, MEASURES
 from incidents.public_explanation.versions import PARTS, PublicExplanation
 from incidents.rereading.fact_trail import fact_trail
 from incidents.rereading.name_edits import words_around_names
@@ -16,6 +17,22 @@ Marks = dict[str, list[ChangedFact]]  # by part name, the facts that changed aft
 _SHORTEST_QUOTATION = 8  # a shorter text, such as 「紙」, can also occur without being copied
 
 
+def facts_known_to(version: AccountVersion, now: Facts) -> Facts:
+    """Return the facts stored with a version, updated with those of `now` that its own texts already state.
+
+    The office often writes the cause and the measures here first. Entering them in the incident later is not news.
+    """
+    known = dict(version.facts)
+    for label, text in (("内容", version.summary), (CAUSE, version.cause)):
+        if label in known and text and alphanumerics(now.get(label, "")) == alphanumerics(text):
+            known[label] = now[label]
+    before = set(known.get(MEASURES, "").splitlines())
+    after = set(now.get(MEASURES, "").splitlines())
+    if before < after and all(alphanumerics(line) in alphanumerics(version.measures) for line in after - before):
+        known[MEASURES] = now[MEASURES]
+    return known
+
+
 def outdated_parts(
     account: PublicExplanation | AccountVersion, versions: Sequence[AccountVersion], now: Facts
 ) -> Marks:
@@ -26,23 +43,24 @@ def outdated_parts(
     """
     marks = {}
     for name in PARTS:
-        since = _facts_since_reading(name, alphanumerics(getattr(account, name)), versions)
-        if since and (changes := ACCOUNT_PARTS[name].changes(since, now)):
+        text = getattr(account, name)
+        since = [facts_known_to(row, now) for row in _versions_since_reading(name, alphanumerics(text), versions)]
+        if since and (changes := ACCOUNT_PARTS[name].for_text(text).changes(since, now)):
             marks[name] = changes
     return marks
 
 
-def _facts_since_reading(name: str, words: str, versions: Sequence[AccountVersion]) -> list[Facts]:
-    """Return the incident's facts as stored with each version of its public explanation since a text was checked.
+def _versions_since_reading(name: str, words: str, versions: Sequence[AccountVersion]) -> list[AccountVersion]:
+    """Return the versions of an incident's public explanation since a text was checked.
 
     That is, since the part `name` got the text `words`, or since that text was last confirmed. Return an empty list if
     the text is new or empty.
     """
-    since: list[Facts] = []
+    since: list[AccountVersion] = []
     for version in reversed(versions):
         if not words or alphanumerics(getattr(version, name)) != words:
             break
-        since.insert(0, version.facts)
+        since.insert(0, version)
         if name in version.ticked_parts:
             break
     return since

@@ -99,9 +99,10 @@ class FactTrail:
         outdated.
         """
         texts = []
-        for column, declared in topics.INCIDENT_TEXTS.items():
+        for column, (section, spoken_of) in topics.INCIDENT_TEXTS.items():
+            text = getattr(self.rows[-1], column)
             position = self._last_change(self.rows, attrgetter(column))
-            texts.append(IncidentText(*declared, getattr(self.rows[-1], column), position))
+            texts.append(IncidentText(section, spoken_of.for_text(text), text, position))
         for model, declared, words_of in (
             (TimelineEvent, topics.EVENT_TEXT, lambda row: f"{row.day.told()}{row.time}{row.text}"),
             (Measure, topics.MEASURE_TEXT, lambda row: row.text),

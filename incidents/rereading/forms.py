@@ -31,6 +31,8 @@ def add_reread_checkbox(form: StepForm, marks: Sequence[OutdatedSection]) -> Non
         return
     labels = "".join(dict.fromkeys(f"「{mark.label}」" for mark in marks))
     choice = (stamp_of(marks), f"{labels}の文は、現在の事実でもこの記載で正しい")
-    field = ConfirmationsField("読み直しが必要な文", [choice], help_text="正しくない場合は、編集で文を改めます。")
+    # The texts are quoted in full, because their own fields may be folded away or on another page.
+    quotes = "".join(f"「{line}」" for mark in marks for line in mark.lines)
+    field = ConfirmationsField("読み直しが必要な文", [choice], f"{quotes}　正しくない場合は、編集で文を改めます。")
     form.fields = {REREAD: field} | form.fields
     form.needed = form.needed | {REREAD}

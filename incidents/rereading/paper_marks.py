@@ -138,7 +138,7 @@ def _free_lines(section: StatementSection, trail: FactTrail, paper: Statement) -
         return
     for line in _typed_lines(section):
         if alphanumerics(line) not in copied:
-            yield _Line(line, topics, None)
+            yield _Line(line, topics.for_text(line), None)
 
 
 def _may_be_outdated(line: _Line, trail: FactTrail) -> bool:

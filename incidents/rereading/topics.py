@@ -3,8 +3,9 @@
 Facts are named by the labels of `public_explanation.facts.facts_in`.
 """
 
+import re
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from incidents.models.incidents import HARMS
 from incidents.public_explanation.facts import (
@@ -23,6 +24,9 @@ from nerima_core.history.fact_snapshots import ChangedFact
 Facts = Mapping[str, str]
 
 _LONGEST_QUOTE = 30
+_DAYS = ("発生日", "発覚日", "知った日")
+# Any of these may refer to a day or a period. It errs towards a match, since that only costs a tick.
+_MENTIONS_A_DAY = re.compile(r"[年月日週曜旬朝昼夕夜晩休期頃翌昨]|ごろ|\d\s*[時/／.．-]\s*\d|\d\s*時")
 
 
 @dataclass(frozen=True)
@@ -30,10 +34,18 @@ class Topics:
     """The labels of the incident facts that a text describes, so that a change to one of them outdates the text.
 
     The facts in `once_known` are usually learned after the text is written, so their first value does not outdate it.
+    `is_dated` marks a text that is printed beside its days, such as a line of the timeline (経緯).
     """
 
     facts: Sequence[str] = ()
     once_known: Sequence[str] = ()
+    is_dated: bool = False
+
+    def for_text(self, text: str) -> Topics:
+        """Return these topics, without the incident's days if `text` says nothing about a day."""
+        if self.is_dated or _MENTIONS_A_DAY.search(text):
+            return self
+        return replace(self, facts=tuple(label for label in self.facts if label not in _DAYS))
 
     def changes(self, since: Sequence[Facts], now: Facts) -> list[ChangedFact]:
         """Return the changes to these topics' facts that make a text outdated.
@@ -67,7 +79,6 @@ def describe(changes: Sequence[ChangedFact]) -> str:
     return "、".join(words)
 
 
-_DAYS = ("発生日", "発覚日", "知った日")
 _MANNER = (KIND, "発生元", "発生経路")
 _DATA = (ITEMS, MY_NUMBER)
 _HARM = (*HARMS.values(), "漏えい先", "受け取った相手の数")
@@ -84,7 +95,7 @@ ACCOUNT_PARTS: Mapping[str, Topics] = {
     "state": Topics((*_OUTCOME, "回収・削除の経過"), once_known=(DAMAGE,)),
     "cause": Topics((*_MANNER, *_DAYS, CAUSE)),
     "measures": Topics((MEASURES, CAUSE, RECOVERY, *HARMS.values())),
-    "course": Topics((*_DAYS, COURSE)),
+    "course": Topics((*_DAYS, COURSE), is_dated=True),
     "damage_note": Topics((DAMAGE, "二次被害の内容", RECOVERY, *HARMS.values())),
     "actor_note": Topics(("発生元", "発生元の補足")),
     "advice": Topics((*_MANNER, *_DATA, *_HARM, "財産的被害のおそれ"), once_known=(DAMAGE,)),
@@ -104,13 +115,13 @@ INCIDENT_TEXTS: Mapping[str, tuple[str, Topics]] = {
     "substitute_measure": ("person_response", Topics((FIGURES, *_DATA))),
     "remarks": ("other", _ANYTHING),
 }
-EVENT_TEXT = ("events", Topics(_DAYS))
+EVENT_TEXT = ("events", Topics(_DAYS, is_dated=True))
 MEASURE_TEXT = ("measures", Topics(once_known=(CAUSE, KIND)))
 
 # By section key, the facts described by lines that the office enters into a document's section.
 _TYPED_LINES: Mapping[str, Topics] = {
     **dict.fromkeys(("to", "when", "where", "sender", "replaces", "reporter", "contact", "report_type"), Topics()),
-    **dict.fromkeys(("occurred", "discovered", "days", "events", "course"), Topics(_DAYS)),
+    **dict.fromkeys(("occurred", "discovered", "days", "events", "course"), EVENT_TEXT[1]),
     **dict.fromkeys(("contractor", "source", "finder"), ACCOUNT_PARTS["actor_note"]),
     **dict.fromkeys(("measures", "after"), ACCOUNT_PARTS["measures"]),
     **dict.fromkeys(("persons", "lost", "person_response"), Topics((FIGURES, *_DATA))),

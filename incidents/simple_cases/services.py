@@ -17,7 +17,7 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import Actor
 from nerima_core.organization.locks import lock_and_authorize
 
-_NOT_AGAIN = Answer(tells=False, reason="連絡済みで、法令上の通知義務がないため")
+_NOT_AGAIN = Answer(tells=False, is_by_rule=True)
 
 
 class NotPlain(DomainError):

@@ -25,7 +25,9 @@ from incidents.models import (
 from incidents.models.choices import MEDIA
 from incidents.models.incidents import HARMS
 from incidents.models.statements import CHANGES, NOT_STATED, OWN_WORDS, UNKNOWN_YET
+from incidents.public_explanation.rewording_field import add_rewording_checkbox
 from incidents.public_explanation.status import explanation_status
+from incidents.public_explanation.text_suggestions import explained_facts
 from incidents.statements.checks import has_letterhead, sections_to_edit
 from incidents.statements.choice_forms import ChoicesForm
 from incidents.statements.completeness import (
@@ -166,6 +168,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
         folded = tuple(name for name in self.fields if name not in {*first, *self.needed, *self.count_names[1:]})
         known = self._offer_facts({section.key for section in sections})
         self.ask_item_change(statement.incident, "fact_data_items")
+        add_rewording_checkbox(self, statement.incident, "内容、原因などの文", after="fact_summary")
         is_withdrawal = statement.incident.status == IncidentStatus.CANCELLED
         if not is_withdrawal or any(row.follow_up_on for row in sections):
             self.add_open_item_fields(statement.kind, sections)
@@ -202,6 +205,10 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
     def _propose_texts(self) -> dict[str, str]:
         """Fill in, by key of section, the likely answers to what must be answered. These fields are in view."""
         likely = {"other": "なし", "media": MEDIA.get(self.statement.incident.channel, "")}
+        if self.statement.kind == StatementKind.FINAL:
+            likely |= {
+                key: text for key, text in explained_facts(self.statement.incident).items() if key in self.unknown
+            }
         names = {key: f"text_{key}" for key in likely}
         texts = {key: likely[key] for key, name in names.items() if name in self.needed and not self.initial.get(name)}
         self.initial |= {names[key]: text for key, text in texts.items()}

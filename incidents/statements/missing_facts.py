@@ -144,12 +144,14 @@ def complete_statement(
     measures_done_on: date | None = None,
     investigated: str | None = None,
     reread: Collection[str] = (),
+    is_rewording: bool = False,
 ) -> Statement:
     """Save `texts` into a draft report by section key, store any new facts on the incident, and refresh the draft.
 
     `secondary_damage` and `values` are field values for the incident, and `events` are added to its timeline. `counts`
     are the numbers affected and handled that it lacked. `item_change` is the kind of change to its personal data items.
-    `reread` contains the hash of the outdated-text warnings that the user confirmed.
+    `reread` contains the hash of the outdated-text warnings that the user confirmed. `is_rewording` says that the
+    texts in `values` changed only in wording.
     """
     rules.require(actor, "complete_statement", statement.incident)
     ticked = confirmed_section_keys(statement, reread)
@@ -178,6 +180,7 @@ def complete_statement(
         counts=counts,
         item_change=item_change,
         done_on=measures_done_on,
+        is_rewording=is_rewording,
     )
     row.incident.refresh_from_db()
     if investigated not in (None, row.incident.investigated):
@@ -211,6 +214,7 @@ def store_facts(
     counts: Counts | None,
     item_change: str,
     done_on: date | None,
+    is_rewording: bool,
 ) -> Statement:
     """Copy the facts that an incident lacks from a draft report's `texts` to it, and regenerate those sections.
 
@@ -231,6 +235,7 @@ def store_facts(
                 figures=counts.affected if counts else None,
                 handled=counts.handled if counts else None,
                 item_change=item_change,
+                is_rewording=is_rewording,
                 lock=incident.lock,
                 on=on,
                 actor=actor,

@@ -18,6 +18,7 @@ from django.views.decorators.http import require_GET
 from incidents.cases.step_helpers import paper_url
 from incidents.cases.views.answering import IncidentFormView
 from incidents.external_documents import drafts
+from incidents.external_documents.services import refresh_bundle
 from incidents.external_documents.views import WritePaperView
 from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, StatementKind
 from incidents.public_explanation.status import AccountNotReady
@@ -303,7 +304,7 @@ class CompleteStatementView(SubmitMixin, DraftEditor):
 
 
 class RedraftSectionView(StatementView, ActionView):
-    service = services.refresh_statement
+    service = refresh_bundle
     success_message = "最新の内容を反映しました。本文を確認してください。変更前の文は履歴に残ります。"
 
     def post(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
@@ -411,7 +412,7 @@ class IssueStatementView(IssueMixin, StatementView, ServiceFormView):
 
     def _posting_question(self) -> forms.Field:
         field = yes_or_no("公表ページへの掲載", yes="全文を掲載する", no="掲載しない")
-        field.help_text = "発表を登録したときに掲載します。"
+        field.help_text = "発表を登録したときに掲載し、公表ページの概要も同じ内容にします。"
         if names := "、".join(possible_names(self.object)):
             field.help_text += f"学校名・個人名と思われる語（{names}）があります。掲載してよいか、確認してください。"
         return field

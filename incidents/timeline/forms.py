@@ -6,6 +6,7 @@ from django import forms
 
 from incidents.cases.forms.facts import IS_REPORTED, day_box
 from incidents.models import Incident, TimelineEvent
+from incidents.public_explanation.rewording_field import add_rewording_checkbox
 from incidents.timeline.chronicle import last_day
 from incidents.timeline.chronicle_reading import LONGEST_TIME, Line, Told, is_time, read
 from incidents.timeline.services import EVENT_FIELDS
@@ -53,6 +54,10 @@ class EditEventForm(TwoColumnForm):
     )
     text = textarea_field("内容", 4, help_text=f"{IS_REPORTED}職員は「保育士Ａ」のように入力します。")
     is_key = forms.BooleanField(label="重要", required=False)
+
+    def __init__(self, *args: Any, event: TimelineEvent, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        add_rewording_checkbox(self, event.incident, "内容", after="text")
 
     def clean_time(self) -> str:
         """A time of a day."""

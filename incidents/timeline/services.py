@@ -18,6 +18,8 @@ from django.utils import timezone
 
 from incidents.cases.services.rows import locked_row
 from incidents.models import Incident, IncidentStatus, TimelineEvent
+from incidents.public_explanation.facts import COURSE, event_line
+from incidents.public_explanation.rewording import accept_rewording
 from incidents.timeline.chronicle import days_of, in_order, is_same_day, place_of
 from incidents.timeline.chronicle_reading import Line
 from nerima_core.common.wareki import PartialDate
@@ -100,9 +102,14 @@ def _add_lines(incident: Incident, lines: Sequence[Line], actor: Actor, action: 
 
 
 @transaction.atomic
-def edit_event(event: TimelineEvent, *, values: Mapping[str, Any], actor: Actor) -> TimelineEvent:
+def edit_event(
+    event: TimelineEvent, *, values: Mapping[str, Any], actor: Actor, is_rewording: bool = False
+) -> TimelineEvent:
     """経緯の編集: `values` of EVENT_FIELDS; another day takes it to its place. Raises RowGone."""
     event = locked_row(event, actor, "edit_event")
+    if is_rewording:  # both lines have the stored day and time, so that a change of those is still reviewed
+        before, after = (event_line(event, text) for text in (event.text, values.get("text", event.text)))
+        accept_rewording(event.incident, COURSE, before, after, actor=actor, action="edit_event")
     is_same_text = values.get("text", event.text).split() == event.text.split()
     is_same_day = values.get("day", event.day) == event.day
     event.is_worded &= is_same_text

@@ -43,6 +43,7 @@ def edit_timeline(request: HttpRequest, pk: int) -> HttpResponse:
 
 class EditEventView(PartFormView):
     form_class = EditEventForm
+    form_takes = {"event": "object"}
     service = services.edit_event
     heading = "経緯の編集"
     parts = "events"

@@ -10,7 +10,8 @@ from tests.incidents.course_steps import COLUMNS, is_draft, words_in
 from tests.incidents.test_statements import texts
 
 OUTCOME = ("count", "leakage", "recovery")
-STORY = (*OUTCOME, "occurred_on", "actor", "data_items", "has_my_number")
+# The machine's words name no day, so a corrected day outdates only the lines that are printed beside one.
+STORY = (*OUTCOME, "actor", "data_items", "has_my_number")
 # By the place of a word (`course_steps.word`), the facts that its text speaks of.
 WORDS = {
     "summary": STORY,
@@ -19,7 +20,7 @@ WORDS = {
     "recoverynote": OUTCOME,
     "secondarydamagenote": ("secondary_damage", "leakage", "recovery"),
     "actornote": ("actor",),
-    "cause": ("actor", "occurred_on"),
+    "cause": ("actor",),
     "event": ("occurred_on",),
 }
 PARTS = {
@@ -27,7 +28,7 @@ PARTS = {
     "summary": (*STORY, "summary"),
     "data_items": ("data_items", "has_my_number"),
     "state": (*OUTCOME, "recovery_note"),
-    "cause": ("cause", "occurred_on"),
+    "cause": ("cause",),
     "course": ("occurred_on",),
     "damage_note": ("secondary_damage", "secondary_damage_note", "recovery"),
     "actor_note": ("actor", "actor_note"),

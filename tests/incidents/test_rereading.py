@@ -184,7 +184,7 @@ class TestReport:
             assert [mark.lines for mark in outdated_sections(draft)] == [["捜索を続けている。"]]
 
     def test_the_cause_and_a_line_of_the_course_are_marked_when_the_day_is_corrected(self, office):
-        incident = loss(summary="紛失した。")
+        incident = loss(summary="紛失した。", cause="当日は応援の職員のみだった")
         event(incident, str(YESTERDAY), "電車内で紛失")
         changed(incident, occurred_on=str(TODAY - timedelta(days=4)), summary="電車内で紛失した。")
         assert marked(report(incident)) == ["events", "cause"]
@@ -250,8 +250,8 @@ class TestAccount:
         changed(incident, "2名分", occurred_on=str(TODAY - timedelta(days=4)))
         assert "course" in marked_boxes(at_account(office, incident))
         assert office.page.root.xpath("//details[@open]//textarea[@name='course']")
-        office.click(PRESS, status=422, checked_summary=True)
-        office.click(PRESS, checked_course=True, checked_cause=True)
+        office.click(PRESS, status=422)
+        office.click(PRESS, checked_course=True)
 
     def test_a_copy_is_as_old_as_the_departments_text(self, office):
         incident = changed(accepted(recovery="none", recovery_note="引き続き捜索している。"), "2名分", recovery="all")

@@ -186,14 +186,10 @@ def _grown_with_an_item():
     return incident
 
 
-def test_a_later_letter_and_release_name_what_they_update_also_for_a_new_reader(people):
+def test_a_later_release_names_what_it_updates_and_a_letter_with_new_readers_reads_as_a_first(people):
     incident = _grown_with_an_item()
     second = draft(incident, LETTER)
-    assert second.title.endswith("（更新）")
-    assert texts(second)["lead"].splitlines()[-2:] == [
-        "この件は、一部の方に先にお知らせしています。このお知らせは、その内容を更新したものです。",
-        "更新した項目：対象の情報",
-    ]
+    assert "更新" not in second.title + texts(second)["lead"]
     release = texts(draft(incident, RELEASE))
     assert release["lead"].splitlines()[-2:] == [
         f"{format_date(EARLIER)}に発表した件について、最新の内容をお知らせします。",

@@ -66,6 +66,15 @@ def test_a_stored_contact_that_put_the_office_under_another_organ_is_not_offered
     assert offered_contact(incident_of(units["school"], units["board"])) == "練馬区教育委員会　学務課"
 
 
+def test_a_contact_that_was_entered_for_one_school_is_offered_for_the_next_and_for_their_section(units):
+    contact = "練馬区教育委員会　学務課\n電話　03-0000-0000"
+    confirmed(incident_of(units["school"], units["board"]), contact=contact)
+    other_school = DepartmentFactory(name="見本中学校", parent=units["board"].parent)
+    for reporter in (other_school, units["board"]):
+        assert suggested_texts(source_of(incident_of(reporter, units["board"])), TODAY)["contact"] == contact
+    assert "03-0000-0000" not in suggested_texts(source_of(incident_of(units["mayor"])), TODAY)["contact"]
+
+
 def test_an_empty_fact_reads_as_not_entered_and_differs_from_the_answer_none():
     changes = [ChangedFact("二次被害", "", "なし"), ChangedFact("原因", "確認不足", "")]
     page = render_to_string("web/_changed_facts.html", {"changes": changes})

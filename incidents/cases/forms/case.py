@@ -18,6 +18,8 @@ from incidents.cases.organs import added_from_other_organ, organ_of
 from incidents.cases.services.reporting import EDITABLE
 from incidents.models import ActorKind, Incident, Recovery
 from incidents.models.incidents import HARMS
+from incidents.public_explanation.rewording_field import add_rewording_checkbox
+from incidents.public_explanation.text_suggestions import explained_facts
 from nerima_core.common.municipality import localize_lazy
 from nerima_core.common.validators import long_text
 from nerima_core.common.wareki import PartialDate, Precision
@@ -208,6 +210,7 @@ class EditIncidentForm(MovedDaysForm, ItemsForm, IncidentForm):
             for name in _FOR_OFFICE:
                 del self.fields[name]
         self.ask_moved_days(incident)
+        add_rewording_checkbox(self, incident, "内容、原因などの文", after="summary")
 
     @classmethod
     def of(cls, incident: Incident) -> dict[str, Any]:
@@ -256,6 +259,7 @@ class EditIncidentForm(MovedDaysForm, ItemsForm, IncidentForm):
             "departments": given.get("departments"),
             "item_change": given.get(ANSWER, ""),
             "moved_days": self.moves,
+            "is_rewording": given.get("is_rewording", False),
             "lock": given["lock"],
         }
 
@@ -276,6 +280,8 @@ class LackingFactsForm(EditIncidentForm):
         self.fields = {name: field for name, field in self.fields.items() if name in kept}
         for name in self.fields.keys() & set(asked):
             self.fields[name].required = True
+        if "cause" in asked:
+            self.initial["cause"] = explained_facts(incident).get("cause", "")
 
     def clean(self) -> dict[str, Any]:
         super().clean()

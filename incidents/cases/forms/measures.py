@@ -8,6 +8,8 @@ from django.utils import timezone
 
 from incidents.cases.services.measures import MEASURE_FIELDS
 from incidents.models import Incident, Measure
+from incidents.public_explanation.rewording_field import add_rewording_checkbox
+from incidents.public_explanation.text_suggestions import explained_facts
 from nerima_core.organization.models import Department
 from nerima_core.web.forms import TwoColumnForm, date_field, textarea_field
 
@@ -72,6 +74,10 @@ class EditMeasureForm(MeasureForm):
 
     reason = textarea_field("変更の理由", 2, required=False)
 
+    def __init__(self, *args: Any, measure: Measure, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        add_rewording_checkbox(self, measure.incident, "措置", after="text")
+
     @classmethod
     def of(cls, row: Measure) -> dict[str, Any]:
         """What the boxes show."""
@@ -121,6 +127,8 @@ class CloseIncidentForm(TwoColumnForm):
         if not self.data.get("measures") and not all(row.is_substitute for row in rows):
             asked = {"due_on": bool(undated), "done_on": self.has_undated_measure}
             self.fields = {name: field for name, field in self.fields.items() if asked.get(name)}
+        if "measures" in self.fields:
+            self.initial["measures"] = explained_facts(incident).get("measures", "")
         if self.has_undated_substitute:
             self.fields["due_on"].required = True
 

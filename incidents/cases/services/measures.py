@@ -11,6 +11,8 @@ from django.db.models import Max
 from incidents.cases.alerts import alert_owner
 from incidents.cases.services.rows import RowGone, locked_row
 from incidents.models import Incident, Measure, Statement
+from incidents.public_explanation.facts import MEASURES
+from incidents.public_explanation.rewording import accept_rewording
 from incidents.statements.joint_releases import statements_about
 from nerima_core.common.wareki import format_date
 from nerima_core.history.write_context import Actor
@@ -39,12 +41,16 @@ def edit_measures(incident: Incident, *, values: Mapping[str, Any], on: date, ac
 
 
 @transaction.atomic
-def edit_measure(row: Measure, *, values: Mapping[str, Any], on: date, actor: Actor, reason: str = "") -> Measure:
+def edit_measure(
+    row: Measure, *, values: Mapping[str, Any], on: date, actor: Actor, reason: str = "", is_rewording: bool = False
+) -> Measure:
     """再発防止策の編集, also that it is done. Raises RowGone, ValidationError."""
     row = locked_row(row, actor, "edit_measure")
     text, owner, due_on = row.text, row.owner, row.due_on
     for name, value in values.items():
         setattr(row, name, value)
+    if is_rewording:
+        accept_rewording(row.incident, MEASURES, text, row.text, actor=actor, action="edit_measure")
     if (text.split(), owner) != (row.text.split(), row.owner) or due_on not in (None, row.due_on):
         _require_reason(row, reason)
     _check(row, on)

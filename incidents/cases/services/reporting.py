@@ -23,6 +23,9 @@ from incidents.duties.standing import duties_of
 from incidents.follow_up_notices.updates import cancellation_updates, paper_updates
 from incidents.models import Counted, Incident, IncidentStatus, Recipient, SpreadStatus
 from incidents.models.choices import Harm
+from incidents.public_explanation.open_investigations import undecided_parts
+from incidents.public_explanation.rewording import accept_reworded_fields
+from incidents.public_explanation.status import explanation_status
 from incidents.publication.publishing import policy_on
 from incidents.publication.services.postings import take_down_outdated
 from incidents.statements.joint_releases import statements_about
@@ -93,17 +96,20 @@ def edit_incident(
     reason: str = "",
     item_change: str = "",
     moved_days: Sequence[tuple[PartialDate, PartialDate]] = (),
+    is_rewording: bool = False,
 ) -> Incident:
     """事故の編集: `values` of EDITABLE; `departments` (in order), `figures` and `handled` stay where they are None.
 
     `on`: today. `item_change` is the ItemChange that changed items need, and `moved_days` is as `move_days` takes it.
-    Outsiders read only the account, so nothing changes for them. Raises StaleEdit, ValidationError (days in the wrong
-    order or to come).
+    `is_rewording` says that the texts changed only in wording. Outsiders read only the account, so nothing changes for
+    them. Raises StaleEdit, ValidationError (days in the wrong order or to come).
     """
     incident = lock_and_authorize(incident, actor, "edit_incident")
     incident.check_lock(lock)
     was_attack = incident.is_attack
     items_before = incident.data_items
+    if is_rewording:
+        accept_reworded_fields(incident, values, actor=actor, action="edit_incident")
     _set_values(incident, values)
     count_item_change(incident, items_before, item_change)
     _fill_in(incident)
@@ -165,7 +171,8 @@ def close_incident(
             edit_measure(row, values={"done_on": done_on}, on=on, actor=actor)
     for row in incident.measures.filter(is_removed=False, due_on=None, done_on=None) if due_on else ():
         row.store_as(actor, action="edit_measure", due_on=due_on)
-    incident.owes_updates = any(paper_updates(incident, duties))
+    under_investigation = undecided_parts(incident, explanation_status(incident), on)
+    incident.owes_updates = bool(under_investigation or paper_updates(incident, duties))
     incident.status, incident.closed_under = IncidentStatus.CLOSED, ",".join(duties.scope.laws)
     incident.owes_publication = not incident.publication and policy_on(on) is not None
     return incident.store_as(actor, action="close_incident", reason=reason, ended_on=on)

@@ -8,6 +8,8 @@ from incidents.cases.services import reporting
 from incidents.cases.views.answering import IncidentFormView
 from incidents.duties.standing import duties_of
 from incidents.models import StatementSection
+from incidents.public_explanation.open_investigations import describe_parts, undecided_parts
+from incidents.public_explanation.status import explanation_status, explanation_url
 from incidents.statements.joint_releases import readable_statements
 from incidents.statements.missing_facts import unlisted_measures
 from nerima_core.dispatches.papers import PaperStatus
@@ -25,6 +27,10 @@ class CloseIncidentView(IncidentFormView):
         promises = list(open_commitments_of(self.object, self.user))
         if self.object.held_until:
             promises.append(Commitment("保留した公表の見直し", "", self.object.held_until, "", ""))
+        if parts := undecided_parts(self.object, explanation_status(self.object), self.today):
+            promises.append(
+                Commitment(f"{describe_parts(parts)}の見直し", "", None, "見直し", explanation_url(self.object))
+            )
         papers = readable_statements(self.object, self.user)
         for row in papers.with_dispatch().filter(dispatch_stage__in=UNDER_WAY):
             step = "送付" if row.issued_on else "発出（終了後に発出するには、対応中に戻す必要があります）"

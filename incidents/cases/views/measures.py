@@ -48,6 +48,7 @@ class EditMeasuresView(IncidentFormView):
 
 class EditMeasureView(PartFormView):
     form_class = EditMeasureForm
+    form_takes = {"measure": "object"}
     service = services.edit_measure
     heading = "再発防止策の編集"
     parts = "measures"

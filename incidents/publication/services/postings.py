@@ -8,6 +8,7 @@ from django.db.models import QuerySet
 
 from incidents.models import ReleasePosting, Statement
 from incidents.publication.postings import obstacle, possible_names
+from incidents.publication.services.corrections import update_summaries
 from incidents.statements.joint_releases import incidents_of
 from nerima_core.history import side_effects
 from nerima_core.history.errors import DomainError, ReasonRequired
@@ -18,7 +19,7 @@ from nerima_core.organization.locks import lock_and_authorize
 
 @transaction.atomic
 def post_release(release: Statement, *, on: date, actor: Actor, names_checked: bool = False) -> ReleasePosting:
-    """Post the full press release on its incidents' public pages.
+    """Post the full press release on its incidents' public pages, and bring their summaries up to it.
 
     Raises DomainError, and ValidationError if it has words that look like names and `names_checked` is false.
     """
@@ -33,6 +34,7 @@ def post_release(release: Statement, *, on: date, actor: Actor, names_checked: b
     if not names_checked and possible_names(release):
         refusal = "学校名・個人名と思われる語があります。掲載してよい場合は、チェックを入れてください。"
         raise ValidationError({"names_checked": refusal})
+    update_summaries(release, on=on, actor=actor)
     return posting.store_as(actor, action="post_release", posted_on=on, is_removed=False)
 
 

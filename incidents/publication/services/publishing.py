@@ -2,7 +2,6 @@
 
 from collections.abc import Collection
 from contextlib import suppress
-from dataclasses import replace
 from datetime import date
 
 from django.core.exceptions import ValidationError
@@ -11,9 +10,7 @@ from django.db.models import QuerySet
 
 from incidents.follow_up_notices.sent_notices import logs_of
 from incidents.follow_up_notices.updates import is_still_true
-from incidents.models import AccountVersion, Audience, Incident, Publication, Statement, StatementKind
-from incidents.models.choices import Harm
-from incidents.models.incidents import HARMS
+from incidents.models import Audience, Incident, Publication, Statement, StatementKind
 from incidents.public_explanation.audience_texts import PUBLIC, differences
 from incidents.public_explanation.services import put_on_page
 from incidents.public_explanation.status import explanation_status, require_explanation
@@ -28,6 +25,7 @@ from incidents.publication.publishing import (
     unjudged,
     waiting,
 )
+from incidents.publication.services.corrections import is_update
 from incidents.publication.services.postings import take_down_outdated
 from incidents.statements.joint_releases import incidents_of, statements_about
 from incidents.timeline.chronicle import is_same_day
@@ -112,23 +110,11 @@ def _correct(incident: Incident, published_on: date | None, on: date, actor: Act
     if not page_changes(incident) and keeps_day:
         return "decide_publication"
     page = explanation_status(incident).page
-    is_update = page is not None and keeps_day and _is_update(page, version)
-    action = UPDATED if is_update else "decide_publication"
+    action = UPDATED if page is not None and keeps_day and is_update(page, version) else "decide_publication"
     incident.corrected_on = on
     take_down_outdated(outdated_papers(incident), reason="事故の公表内容の訂正", actor=actor)
     put_on_page(version, actor=actor, action=action)
     return action
-
-
-def _is_update(page: AccountVersion, version: AccountVersion) -> bool:
-    """Only 現在の状況 has moved on, a cause that was being investigated is known, or a feared leak has proved none."""
-    then = PublicExplanation.of(page)
-    now = PublicExplanation.of(version)
-    if "調査中" in then.cause:
-        now = replace(now, cause=then.cause)
-    if now.is_harmless and not then.is_harmless and page.facts.get(HARMS["leakage"]) != Harm.YES.label:
-        now = replace(now, summary=then.summary, cause=then.cause)
-    return not differences(then, replace(now, state=then.state, is_harmless=then.is_harmless), PUBLIC)
 
 
 def page_changes(incident: Incident) -> list[ChangedFact]:

@@ -176,7 +176,7 @@ class CompleteStatementForm(ItemsForm, CountForm, OpenItemsForm, ChoicesForm):
         answered = [row.key for row in sections if not (row.follow_up_on or row.key in asked)]
         self.SECTIONS = (
             ("未入力の項目（判明している場合に入力）", folded),
-            ("入力済みの内容の変更、経緯の追加", known),
+            ("入力済みの内容の変更、経緯の追加", ("is_rewording", *known)),
             ("入力済みの項目に、未判明の点がある場合", tuple(f"open_{key}" for key in answered)),
             ("件名、日付、報告の文の変更", self._offer_texts(sections) if is_whole else ()),
         )

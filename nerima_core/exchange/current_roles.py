@@ -71,10 +71,7 @@ class CurrentRoles:
         An assignment that would not have begun before its end date is cancelled instead.
         """
         for row, day in self.ending.items():
-            if row.valid_from and row.valid_from >= day:
-                row.is_cancelled = True
-            else:
-                row.valid_to = day
+            row.end_on(day)
         return list(self.ending)
 
     def _overlapping_roles(self, draft: Draft, user: User) -> list[Assignment]:

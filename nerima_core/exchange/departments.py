@@ -85,7 +85,12 @@ class DepartmentBook:
             words = "、".join(f"「{self.path(row)}」" for row in there)
             message = f"「{text}」という組織は{len(there)}つあります。つぎのように入力してください：{words}"
             raise UnknownValueError(message, self.names_on(day, kinds), text)
-        message = self._gone(named, day) if named else self._unknown(text, day, kinds)
+        if named:
+            message = self._gone(named, day)
+        elif others := self.bearers(text, day, DepartmentKind.values):
+            message = self._other_level(others[0], day, kinds)
+        else:
+            message = self._unknown(text, day, kinds)
         raise UnknownValueError(message, self.names_on(day, kinds), text)
 
     def names_on(self, day: date, kinds: Iterable[str] = (DepartmentKind.SECTION,)) -> list[str]:
@@ -134,6 +139,12 @@ class DepartmentBook:
         advice = f"承継した{words}に置き換えてください。" if later else "承継した組織は登録されていません。"
         last = gone.valid_to - timedelta(days=1) if gone.valid_to else day
         return f"「{self.label(gone)}」は{format_date(last)}までの組織です。{advice}"
+
+    def _other_level(self, unit: Department, day: date, kinds: Iterable[str]) -> str:
+        wanted = "または".join(DepartmentKind(kind).label for kind in kinds)
+        below = [row for row in self.rows.values() if row.kind in kinds and row.exists_on(day) and unit in row.lineage]
+        examples = f"（{'、'.join(row.name for row in below[:3])}など）" if below else ""
+        return f"「{self.label(unit)}」は{unit.get_kind_display()}です。{wanted}を指定してください{examples}。"
 
     def _successors_on(self, department: Department, day: date) -> list[Department]:
         found, waiting, seen = [], [department.pk], {department.pk}

@@ -3,6 +3,7 @@
 import unicodedata
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from typing import Any
 
 from django.core.exceptions import ValidationError
@@ -37,6 +38,7 @@ from nerima_core.organization.errors import LastAdministrator
 from nerima_core.organization.models import Assignment, Department, Role, User
 
 BY_HAND_OVER = "所属や役割の変更は、「異動・引継ぎ」の画面で行ってください。"
+HELD_ALREADY = "同じ所属と役割の担当が、この期間に既にあります。その期間を改める場合は、管理番号を入力してください。"
 CHARGE = ("department", "role", "valid_from", "valid_to", "stands_in_for")
 PERSON = ("name", "email", "is_active")
 
@@ -182,6 +184,7 @@ class UserResource(RegisterResource):
         self.by_id = {row.pk: row for rows in self.charges.values() for row in rows}
         self.fields["stands_in_for"].widget.users = self.users
         self.taken: dict[Any, int] = {}
+        self.continuing: set[int] = set()  # lines whose 開始日 begins nothing
         self.persons: dict[str, tuple[Any, int]] = {}
         self.alike = {username.casefold(): username for username in self.users}
 
@@ -214,17 +217,35 @@ class UserResource(RegisterResource):
         wanted = self._charge_cells(row)
         if wanted is None:
             self._stand(draft, user, None)
+            self.continuing.add(draft.line)
             return
         for assignment in self.charges.get(user.pk, []):
             if wanted == (assignment.department_id, assignment.role, assignment.valid_from, assignment.stands_in_for):
                 self._stand(draft, user, assignment)
+        if draft.is_new and (held := self._held_already(user, wanted, row)):
+            self._stand(draft, user, held)
+            self.continuing.add(draft.line)
+
+    def _held_already(self, user: User, wanted: tuple[Any, ...], row: Any) -> Assignment | None:
+        """Return the role that the row only repeats, as a roster does for everybody who stays where they are."""
+        for held in self.charges.get(user.pk, []):
+            if (*wanted[:2], wanted[-1]) != (held.department_id, held.role, held.stands_in_for):
+                continue
+            first, end = wanted[2], self.fields["valid_to"]
+            has_begun = first is None or (held.valid_from or first) <= first
+            has_ended = held.valid_to is not None and held.valid_to <= (first or self.today)
+            with suppress(ValueError, ValidationError):  # told at its cell
+                keeps_end = row.get(end.label) is None or end.widget.clean(row[end.label], row) == held.valid_to
+                if has_begun and not has_ended and keeps_end:
+                    return held
+        return None
 
     def _charge_cells(self, row: Any) -> tuple[Any, ...] | None:
         """Department, role, first day and whom it stands in for; None for a row without a charge."""
         cells = {
             name: row.get(self.fields[name].label) for name in ("department", "role", "valid_from", "stands_in_for")
         }
-        if not any(plain(cell) for cell in cells.values()):
+        if not any(plain(cell) for name, cell in cells.items() if name != "valid_from"):
             return None
         try:
             read = {name: self.fields[name].widget.clean(cell, row) for name, cell in cells.items()}
@@ -239,7 +260,9 @@ class UserResource(RegisterResource):
         return {"": [f"{other}行目と同じ担当です。"]} if other != draft.line else {}
 
     def settle(self, draft: Draft) -> None:
-        """An empty 有効 leaves a person as they are; a new one can sign in."""
+        """An empty 有効 leaves a person as they are; a new one can sign in. A role that goes on keeps its 開始日."""
+        if draft.line in self.continuing and "valid_from" in draft.values:
+            draft.values["valid_from"] = draft.state.get("valid_from")
         if draft.values.get("is_active", "") is None:
             known = self.users.get(draft.target("username"))
             draft.values["is_active"] = known.is_active if known else True
@@ -295,7 +318,7 @@ class UserResource(RegisterResource):
         if deputy is not None and deputy.username == draft.target("username"):
             faults["stands_in_for"] = ["本人の代理にはなれません。"]
         if draft.is_new and not faults and self._overlaps(draft):
-            faults["valid_from"] = ["同じ所属と役割の担当が、この期間に既にあります。"]
+            faults["valid_from"] = [HELD_ALREADY]
         return faults
 
     def _overlaps(self, draft: Draft) -> bool:

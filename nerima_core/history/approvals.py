@@ -4,12 +4,13 @@ from collections.abc import Collection, Sequence
 
 from nerima_core.common.templatetags.ui import moment_text
 from nerima_core.history import actions
+from nerima_core.history.deputies import with_deputy_note
 from nerima_core.history.models import TrackedModel
 
 Line = tuple[str, str]
 SIGNATURES = ("提出者", "課長の承認")
 LAST_RETURN = "前回の差戻し"
-_ENTRY_FIELDS = ("action", "actor_name", "history_date", "history_change_reason")
+_ENTRY_FIELDS = ("action", "actor_name", "actor_role", "history_date", "history_change_reason")
 
 
 def _entered_reason(action: str, reason: str) -> str:
@@ -58,9 +59,9 @@ def approval_lines(
     writes = row.history.filter(action__in=[*hands_on, approves, *returns]).order_by("-history_id")
     lines: list[Line] = []
     approval = "承認待ち" if status == "awaiting_head" else "なし（このシステムでは承認を経ていません）"
-    for action, name, when, reason in writes.values_list(*_ENTRY_FIELDS):
+    for action, name, role, when, reason in writes.values_list(*_ENTRY_FIELDS):
         # the reason records any approval (決裁) on paper
-        text = f"{name}（{moment_text(when)}）\n{_entered_reason(action, reason)}".strip()
+        text = f"{with_deputy_note(name, role)}（{moment_text(when)}）\n{_entered_reason(action, reason)}".strip()
         if action in returns:
             return [*lines, (LAST_RETURN, text)]
         if action == approves:

@@ -11,7 +11,7 @@ from nerima_core.common.text import name_key
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import Actor, WriteContext
-from nerima_core.organization import reassignment, rules
+from nerima_core.organization import reassignment, rival_heads, rules
 from nerima_core.organization.administrators import keeping_an_administrator
 from nerima_core.organization.errors import NamedTwice, NameTaken
 from nerima_core.organization.models import ChangeKind, Department, OrganizationChange
@@ -66,14 +66,17 @@ def reorganize(
     """組織改正: from `on`, `after` takes the place of `before`; nothing in `after` abolishes. Answers those after.
 
     What moves goes to the one successor, or in a split to `after[choices[key]]`, where the key is that of
-    `reassignment.key_of_row`. 課 of a 部 come into being again under its successor. Raises the refusals of
-    `organization.errors`, ReasonRequired, NotPermitted, ValidationError; then nothing is written.
+    `reassignment.key_of_row`. `choices` may also name the one head who stays (see `rival_heads`). 課 of a 部 come into
+    being again under its successor. Raises the refusals of `organization.errors`, ReasonRequired, NotPermitted,
+    ValidationError; then nothing is written.
     """
     rules.require_action(actor, ACTION)
     before = list(Department.objects.select_for_update(of=("self",)).filter(pk__in=[one.pk for one in before]))
     check(before, after, on=on)
     change, record = _Change(on, actor, reason), _record(before, after, on)
     with undo_log.recorded(record, WriteContext(actor, ACTION, reason)):
+        rivals = rival_heads.find(before, after, on, choices or {})
+        rival_heads.end_unchosen(rivals, on, WriteContext(actor, ACTION, reason))
         created = [_create(one, before[0].kind, change) if isinstance(one, NewDepartment) else one for one in after]
         _succeed(before, created, change)
         _reassign(change, choices or {})

@@ -47,7 +47,12 @@ def require_other_actor(actor: Actor, auditee: Department, day: date) -> None:
 
 def is_own_audit(user: User, auditee: Department, day: date) -> bool:
     """Whether the user belongs to the audited department."""
-    return not same_work(auditee, day).isdisjoint(user.department_ids_today)
+    return not same_work(auditee, day).isdisjoint(own_departments(user))
+
+
+def own_departments(user: User) -> set[int]:
+    """Return the departments that the user belongs to. The only officer acts for all, but belongs to just one."""
+    return user.departments_of(one for one in user.assignments_today if not one.is_proxy)
 
 
 def with_reporter(rows: QuerySet, report: str) -> QuerySet:

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from django.urls import reverse
+from django.utils import timezone
 
 from nerima_core.common.municipality import localize
 from nerima_core.common.wareki import format_date
@@ -16,7 +17,10 @@ from nerima_core.organization.models import User
 from nerima_core.web.steps import Button, Step, StepLink
 from oversight.audits.independence import OwnDepartment
 from oversight.audits.models import Audit, AuditFinding, Auditor, AuditPaper, AuditStatus, FindingStatus
+from oversight.audits.plan_access import has_outside_planner
 from oversight.audits.services.results import Gaps, gaps_of, require_independent_team
+
+_NO_FINALIZER = "結果を確定できる利用者がいません。監査対象の課に属さない職員に役割「監査」を登録するよう、管理者に依頼してください。"
 
 
 @dataclass(frozen=True)
@@ -73,6 +77,8 @@ class AuditProgress:
 
     def _awaited_result(self) -> Step:
         note = "結果、所見および指摘事項は、確定の後に表示します。"
+        if not has_outside_planner(self.audit.department, timezone.localdate()):
+            note += _NO_FINALIZER
         due = None if self.audit.held_on else self.audit.planned_on
         return Step("監査の実施と結果の確定", note=note, links=[self._precheck()], due=due, is_event=True)
 

@@ -11,7 +11,7 @@ from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.organization.charge_holders import SECTION_STAFF, staffed
 from nerima_core.organization.models import Role
 from nerima_core.web.tasks import Calendar, Due, Priority, Task, TaskSource, register
-from oversight.audits.independence import with_reporter
+from oversight.audits.independence import own_departments, with_reporter
 from oversight.audits.models import (
     Audit,
     AuditFinding,
@@ -55,7 +55,7 @@ class Findings(TaskSource):
             form = reverse("report_improvement", args=[row.pk])
             task = self.line(row, verb="指摘事項の改善を報告する", button="報告", step_url=form)
             return self.owed_by(row.audit.department_id, task, "指摘事項の改善を督促する")
-        is_own = row.audit.department_id in self.user.department_ids_today or is_own_report(row, self.user, self.day)
+        is_own = row.audit.department_id in own_departments(self.user) or is_own_report(row, self.user, self.day)
         return self.line(row, countdown=None, priority=Priority.REVIEW, is_awaited=is_own)
 
     def dates(self, row: AuditFinding) -> Iterator[Due]:
@@ -96,8 +96,11 @@ class PlannedAudits(TaskSource):
         else:
             verb = "監査を実施する" if row.is_by_own_people else self.late_verb * (is_late and Role.OFFICE in roles)
         is_own = row.department_id in self.user.department_ids_today
-        if verb == step and is_own and plan_access(row, self.user, self.day) is PlanAccess.REFUSED:
+        access = plan_access(row.department, self.user, self.day) if verb == step and is_own else PlanAccess.FREE
+        if access is PlanAccess.REFUSED:
             verb = ""
+        elif access is PlanAccess.WITH_REASON and row.has_team:  # nobody can finalize the result yet
+            verb = "監査の担当の登録を依頼する"
         countdown = self.countdown(row.planned_on) if verb and row.planned_on and not row.held_on else None
         detail = "予定日を過ぎています" if is_late else ""
         if is_own and not (is_late or row.held_on or verb):

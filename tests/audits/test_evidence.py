@@ -62,7 +62,7 @@ def test_the_evidence_of_a_record_verifies_without_the_application(auditor, depa
     assert "収納課 → 税務課" in text
     assert "検証：2件の履歴に、改ざんはありません" in text
     table = read_table("changes.csv", (folder / "changes.csv").read_bytes())
-    assert [row.cells[-1] for row in table.rows] == ["試験のため", "=1+1"]
+    assert [row.cells[table.columns.index("理由・取込みのファイル")] for row in table.rows] == ["試験のため", "=1+1"]
 
 
 def test_a_changed_byte_is_told_in_whichever_file(auditor, department, tmp_path):

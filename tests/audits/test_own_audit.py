@@ -7,15 +7,19 @@ from django.utils import timezone
 from nerima_core.common import fiscal_year
 from nerima_core.history.errors import ReasonRequired
 from nerima_core.history.write_context import SYSTEM
-from nerima_core.organization.models import Role
+from nerima_core.organization.models import Role, User
 from oversight.audits.forms.audits import PlanAuditForm
+from oversight.audits.models import Audit
 from oversight.audits.plan_access import OwnAuditPlan
+from oversight.audits.rotation import services as rotations
 from oversight.audits.services import planning
 from oversight.audits.services.findings import add_finding
 from oversight.audits.views.printouts import result_fragment
+from tests.audits.factories import answered, planned
 from tests.client import Client
 from tests.ending import end_transaction
 from tests.organization.factories import DepartmentFactory, person
+from tests.organization.one_officer import choose_one_officer
 
 pytestmark = pytest.mark.django_db
 
@@ -123,3 +127,42 @@ def test_the_result_credits_no_body_that_took_no_part(kind, auditors, printed):
 
 def test_the_plan_presets_no_method():
     assert not PlanAuditForm(year=2026)["kind"].value()
+
+
+def plan_on_page(user, department, **typed):
+    year = fiscal_year.of(timezone.localdate())
+    data = {"fiscal_year": year, "department": department.pk, "kind": "external"} | typed
+    return signed_in(user).post(reverse("plan_audit"), data)
+
+
+def test_the_office_cannot_plan_or_postpone_its_own_audit_while_somebody_outside_can():
+    office = DepartmentFactory(name="情報公開課")
+    officer, auditor, today = person(Role.OFFICE, office), person(Role.AUDITOR), timezone.localdate()
+    assert OwnAuditPlan.default_message in plan_on_page(officer, office).text
+    assert not Audit.objects.exists()
+    assert plan_on_page(auditor, office).status_code == 303
+    rotation = rotations.plan_rotation(first_year=fiscal_year.of(today), years=3, on=today, actor=SYSTEM)
+    lock = rotation.turns.get(department=office).lock
+    with pytest.raises(OwnAuditPlan):
+        rotations.assign_turn(rotation, department=office, year=None, lock=lock, reason="多忙", actor=officer)
+
+
+def test_without_anybody_outside_the_office_plans_its_audit_with_a_reason_and_learns_who_is_needed():
+    office = DepartmentFactory(name="情報公開課")
+    officer = person(Role.OFFICE, office)
+    assert 'name="reason"' in plan_on_page(officer, office).text
+    assert plan_on_page(officer, office, reason="他に担当者がいないため").status_code == 303
+    audit, today = Audit.objects.get(), timezone.localdate()
+    planning.name_auditor(audit, user=None, department=None, name="専門家", actor=SYSTEM, on=today)
+    client = signed_in(officer)
+    assert "結果を確定できる利用者がいません" in client.get(audit.get_absolute_url()).text
+    assert "監査の担当の登録を依頼する" in client.get(reverse("home")).text
+    end_transaction()
+    assert "他に担当者がいないため" in signed_in(person(Role.AUDITOR)).get(reverse("unusual_changes")).text
+    assert "結果を確定できる利用者がいません" not in client.get(audit.get_absolute_url()).text
+
+
+def test_the_only_officer_audits_the_sections_that_it_acts_for():
+    officer, audit = person(Role.OFFICE), planned()
+    choose_one_officer()
+    assert answered(audit, actor=User.objects.get(pk=officer.pk)).held_on

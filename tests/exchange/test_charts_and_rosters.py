@@ -2,6 +2,7 @@
 
 import json
 from contextlib import suppress
+from datetime import date
 from io import StringIO
 
 import pytest
@@ -12,7 +13,7 @@ from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Assignment, Department, Role, Ward
 from tests.exchange.test_import_register import upload
 from tests.exchange.test_review import QUESTIONS, Page
-from tests.organization.factories import DepartmentFactory, OrganFactory, person
+from tests.organization.factories import DepartmentFactory, OrganFactory, UserFactory, person
 
 pytestmark = pytest.mark.django_db
 BUREAU = "局,部,課\n見本建設局,,\n見本建設局,,見本道路課\n見本建設局,下水道部,\n見本建設局,下水道部,見本管路課\n"
@@ -183,3 +184,28 @@ def test_a_question_about_a_foreign_number_names_no_option(client, section):
     client.force_login(person(Role.OFFICE, section))
     (question,) = review(client, "partners", "管理番号,名称\n999,株式会社見本\n").texts(f"{QUESTIONS}//ol/li")
     assert ("「列の対応」" in question, "--" in question) == (True, False)
+
+
+@pytest.mark.parametrize("since", [None, date(2020, 4, 1)])
+def test_aprils_roster_moves_the_mover_and_leaves_the_others_as_they_are(client, section, since):
+    client.force_login(person(Role.ADMIN, section))
+    mover, stayer = person(Role.CLERK, section), person(Role.CLERK, section)
+    stayer.assignments.get().store_as(SYSTEM, action="edit_organization", reason="試験", valid_from=since)
+    idle = UserFactory()
+    DepartmentFactory(name="税務課", parent=section.parent)
+    rows = [(mover, "税務課,担当"), (stayer, f"{section.name},担当"), (idle, ",")]
+    lines = "".join(f"{user.username},{user.name},{post}\n" for user, post in rows)
+    page = review(client, "users", f"利用者名,氏名,所属,役割\n{lines}")
+    page.press("確定", QUESTIONS, choice="終了")
+    page.press("設定", QUESTIONS, choice="R6.4.1")
+    assert (page.run.status, page.run.new, page.run.changed) == (RunState.READY, 1, 0)
+
+
+def test_a_user_of_a_division_is_told_that_a_section_is_needed_and_can_be_left_out(client, section):
+    client.force_login(person(Role.ADMIN, section))
+    lines = f"bucho,見本 部長,{section.parent.name},課長\nichi,見本 一郎,{section.name},担当\n"
+    page = review(client, "users", f"利用者名,氏名,所属,役割\n{lines}")
+    (question,) = page.texts(f"{QUESTIONS}//ol/li")
+    assert f"「{section.parent.name}」は部です。課を指定してください" in question
+    page.press("除外", QUESTIONS)
+    assert (page.run.status, page.run.new) == (RunState.READY, 1)

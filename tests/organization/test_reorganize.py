@@ -344,3 +344,20 @@ def test_a_new_unit_is_told_from_those_under_the_same_one_by_its_name(tax):
     later.valid_from = DAY_BEFORE
     with pytest.raises(ValidationError):
         later.full_clean()
+
+
+@pytest.mark.parametrize("into_existing", [False, True])
+def test_a_merger_with_two_heads_waits_until_the_head_is_chosen(tax, sign_in, into_existing):
+    other = DepartmentFactory(name="納税課", parent=tax.parent)
+    chosen, former = person(Role.HEAD, tax, "課長 一郎"), person(Role.HEAD, other, "課長 二郎")
+    AssignmentFactory(role=Role.HEAD, department=other, stands_in_for=former)
+    merger = {"name_1": "", "existing": other.pk} if into_existing else {"before": [tax.pk, other.pk]}
+    client, data = sign_in(person(Role.ADMIN)), form_data(tax, step="carry_out", **merger)
+    asked = client.post(reverse("reorganize"), data)
+    assert (asked.status_code, "課長が2人になります" in asked.text, Succession.objects.exists()) == (422, True, False)
+    heads = Assignment.objects.filter(role=Role.HEAD)
+    with rolled_back("both stay"):
+        client.post(reverse("reorganize"), data | {"to:head:0": 0})
+        assert (Succession.objects.exists(), heads.as_of(ON).count()) == (True, 3)
+    assert client.post(reverse("reorganize"), data | {"to:head:0": chosen.pk}).status_code == 303
+    assert ([row.user for row in heads.as_of(ON)], heads.as_of(DAY_BEFORE).count()) == ([chosen], 3)

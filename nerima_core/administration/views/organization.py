@@ -16,7 +16,7 @@ from nerima_core.common.templatetags.ui import chip
 from nerima_core.common.text import parse_pk
 from nerima_core.common.views import htmx_redirect, render_form, requested_date
 from nerima_core.common.wareki import format_date
-from nerima_core.organization import effects, presenting, reorganizing, rules, staffing
+from nerima_core.organization import effects, presenting, reorganizing, rival_heads, rules, staffing
 from nerima_core.organization.errors import NamedTwice, NameTaken
 from nerima_core.organization.forms import HandOverForm, ReorganizeForm, StandInForm
 from nerima_core.organization.models import Assignment, Department, OrganizationChange
@@ -139,7 +139,9 @@ def reorganize(request: HttpRequest) -> HttpResponse:
             context["preview"] = presenting.preview(request.user, before, after, on, choices)
             context["is_final"] = on <= timezone.localdate()
             context["effects"] = effects.shown(request.user, before, on)
+            context["rivals"] = rival_heads.find(before, after, on, choices)
             if step == "carry_out":
+                rival_heads.require_answers(context["rivals"])
                 reason = form.cleaned_data["reason"]
                 found = reorganizing.reorganize(
                     before, after, on=on, actor=request.user, reason=reason, choices=choices
@@ -194,6 +196,6 @@ def _posted(request: HttpRequest) -> Any:
 
 
 def _choices(request: HttpRequest) -> dict[str, int]:
-    """The successors chosen for the rows of a split; what is no number was not chosen."""
+    """The successors chosen for the rows of a split, and the chosen heads; what is no number was not chosen."""
     sent = {name: parse_pk(value) for name, value in request.POST.items() if name.startswith(CHOICE)}
     return {name.removeprefix(CHOICE): place for name, place in sent.items() if place is not None}

@@ -134,6 +134,8 @@ class _Groups:
                 _add_answers(group, cells or whole)
             elif question not in draft.questions or (question.is_risky and draft.unknown):
                 self._offer_value(group, draft, question.column)
+                if "choices" in group and any(record.extent):  # none of the choices may fit the row
+                    _add_answers(group, whole)
             if question in draft.questions and not question.choices:
                 group["answers"][ACCEPT] = ["1件として扱う" if cells and question.is_risky else "このままにする", []]
 

@@ -290,6 +290,13 @@ class Assignment(Cancellable):
     def __str__(self) -> str:
         return f"{self.user.name}：{self.department.full_name} {self.title}"
 
+    def end_on(self, day: date) -> None:
+        """Make `day` the first day without this role, or cancel a role that would not have begun. Does not save."""
+        if self.valid_from and self.valid_from >= day:
+            self.is_cancelled = True
+        else:
+            self.valid_to = day
+
     @property
     def title(self) -> str:
         """役割, with 「…の代理」 when the person stands in for somebody."""

@@ -3,9 +3,7 @@
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from functools import cache
 
-from django.apps import apps
 from django.db import models
 from django.utils.text import Truncator
 
@@ -14,7 +12,7 @@ from nerima_core.common.text import name_key
 from nerima_core.history.changes import bookkeeping_fields
 from oversight.audits.models import IndexedChange
 from oversight.audits.sheet_history.inline_diff import DiffSegment, changed_words
-from oversight.audits.trail import registers
+from oversight.audits.trail.internal_fields import indexed_fields, is_internal
 from registry.records.interview.stored_answers import AnswersField
 
 STATE = "状態"
@@ -74,7 +72,8 @@ def net_changes(rows: Sequence[IndexedChange], former: Mapping[str, str] | None 
     changes = [
         FieldChange(label, before, after, _is_whole(fields.get(label)))
         for label, (before, after) in values.items()
-        if before != after and (before, after) != _LEFT_UNTICKED and not _is_bookkeeping(fields.get(label))
+        if before != after and (before, after) != _LEFT_UNTICKED
+        if not _is_bookkeeping(fields.get(label)) and not is_internal(rows[0].register, label, before, after)
     ]
     # Omit an AnswersField if anything else changed, because the sentence printed from it says the same.
     printed = [change for change in changes if not isinstance(fields.get(change.label), AnswersField)]
@@ -101,12 +100,3 @@ def _is_whole(field: models.Field | None) -> bool:
 
 def _is_bookkeeping(field: models.Field | None) -> bool:
     return field is not None and field.name in bookkeeping_fields(field.model)
-
-
-@cache
-def indexed_fields(register: str) -> dict[str, models.Field]:
-    """Return a tracked model's fields as a dict by the label that the change index uses; {} for a retired model."""
-    if register not in registers.tracked_models():
-        return {}
-    model = apps.get_model(register)
-    return {str(model.TRAIL_LABELS.get(field.name, field.verbose_name)): field for field in model._meta.concrete_fields}

@@ -11,10 +11,11 @@ from nerima_core.common.text import name_key
 from nerima_core.exchange.models import ImportRun
 from nerima_core.history import actions
 from nerima_core.organization.models import OrganizationChange
-from oversight.audits.change_search.field_changes import STATE, FieldChange, indexed_fields, net_changes
+from oversight.audits.change_search.field_changes import STATE, FieldChange, net_changes
 from oversight.audits.change_search.previous_values import former_texts
 from oversight.audits.models import IndexedChange
 from oversight.audits.trail import display, registers
+from oversight.audits.trail.internal_fields import indexed_fields
 from registry.activities.models import ActivityTransfer, ActivityVersion
 from registry.file_register.models import PersonalFileVersion
 from registry.records.models import OutsourcingVersion, Proposal
@@ -28,6 +29,7 @@ _VERSIONS = {*_SHEETS, ActivityVersion._meta.label_lower, PersonalFileVersion._m
 SUMMARIES = [model._meta.label_lower for model in (OrganizationChange, ImportRun, ActivityTransfer)]
 _LEADING_STEPS = ("submit_dispatch", "approve_dispatch", "execute_disclosure", "settle_minutes")
 _SHOWN = 2
+_MATCHES = 3
 _RETURN_REASON = "差戻しの理由"
 _STRUCK_OUT = ("取消し", "はい")
 Formers = Mapping[int, Mapping[str, str]]  # former texts by label, keyed by the sequence of a version's first row
@@ -38,6 +40,10 @@ def _changes_only_position(row: IndexedChange) -> bool:
     fields = indexed_fields(row.register)
     names = {fields[label].name if label in fields else "" for label, _, _ in row.changes}
     return names == {"position"} and not row.is_creation
+
+
+def _url_of(row: IndexedChange) -> str:
+    return reverse("recorded_changes", args=[row.register, row.record], query={"change": row.sequence})
 
 
 @dataclass
@@ -163,7 +169,17 @@ class Operation:
         row = self._whole.main
         if row.register == _PROPOSAL and self._sheets:
             row = self._sheets[0].main
-        return reverse("recorded_changes", args=[row.register, row.record], query={"change": row.sequence})
+        return _url_of(row)
+
+    @property
+    def matches(self) -> list[tuple[str, str]]:
+        """The name and URL of the records that the search found in an import or the like, whose title names none."""
+        summary = self._records[0]
+        if summary.is_found or summary.first.register not in SUMMARIES:
+            return []
+        found = [record for record in self._records if record.is_found]
+        entries = [record for record in found if record.first.register in _VERSIONS] or found
+        return [(record.name, _url_of(record.main)) for record in entries[:_MATCHES]]
 
     @property
     def section(self) -> str:

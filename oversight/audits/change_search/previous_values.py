@@ -8,7 +8,7 @@ from collections.abc import Collection
 from django.apps import apps
 from django.db.models import CharField, OuterRef, Subquery, TextField
 
-from oversight.audits.change_search.field_changes import indexed_fields
+from oversight.audits.trail.internal_fields import indexed_fields
 
 
 def former_texts(register: str, keys: Collection[int]) -> dict[int, dict[str, str]]:

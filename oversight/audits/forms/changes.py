@@ -1,6 +1,6 @@
 """変更履歴の検索の入力欄; every box may stay empty."""
 
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
 
 from django import forms
@@ -10,7 +10,10 @@ from django.http import QueryDict
 from nerima_core.common.forms import ProjectForm
 from nerima_core.common.text import parse_pk
 from nerima_core.common.values.dates import DateDirection
+from nerima_core.common.wareki import format_date
+from nerima_core.organization.models import Department
 from nerima_core.web.forms import date_field
+from oversight.audits.forms.boxes import sections_during
 from oversight.audits.models import IndexedChange
 from oversight.audits.trail import actors, registers
 from oversight.audits.trail.action_labels import action_labels, matches_action_label
@@ -38,6 +41,13 @@ def _listing(datalist: str) -> forms.TextInput:
     return forms.TextInput(attrs={"list": datalist, "autocomplete": "off"})
 
 
+class _SectionField(forms.ModelChoiceField):
+    """Offers abolished 課 too, each with its last day, because a successor may have the same name."""
+
+    def label_from_instance(self, obj: Department) -> str:
+        return f"{obj}（{format_date(obj.valid_to - timedelta(days=1))}まで）" if obj.valid_to else str(obj)
+
+
 class ChangeSearchForm(PeriodForm):
     """だれが、いつ、何の、どの欄を、どう変えたか."""
 
@@ -51,6 +61,7 @@ class ChangeSearchForm(PeriodForm):
         help_text="氏名または利用者名",
         widget=_listing("accounts"),
     )
+    section = _SectionField(label="記録の所管課", required=False, queryset=None, empty_label="すべて")
     department = forms.CharField(label="操作者の所属", required=False, max_length=100)
     action = forms.CharField(label="操作", required=False, max_length=100, widget=_listing("action-labels"))
     reason = forms.CharField(label="理由・取込みのファイル", required=False, max_length=200)
@@ -59,7 +70,7 @@ class ChangeSearchForm(PeriodForm):
     record = forms.IntegerField(required=False, min_value=1, max_value=2**62, widget=forms.HiddenInput)
     operation = forms.IntegerField(required=False, min_value=1, max_value=2**62, widget=forms.HiddenInput)
 
-    field_order = ("q", "register", "field", "who", "department", "action", "reason", "since", "until")
+    field_order = ("q", "section", "register", "field", "who", "department", "action", "reason", "since", "until")
     optional_notes = dict.fromkeys(field_order, "")
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
@@ -67,6 +78,7 @@ class ChangeSearchForm(PeriodForm):
         if (actor := parse_pk(str(self["actor"].value()))) and not self["who"].value():
             # Shown in the field, where it can be changed; sent along unseen it would contradict the next name.
             self.data = dict(self.data.items()) | {"who": actors.username_of(actor)}
+        self.fields["section"].queryset = sections_during(date.min, date.max)
         offered = ["", *registers.REGISTERS]
         if (asked := self["register"].value()) in registers.tracked_models():  # a link may name a single model
             offered.append(asked)
@@ -118,7 +130,8 @@ class ChangeSearchForm(PeriodForm):
 
     @property
     def folded(self) -> list[forms.BoundField]:
-        return [self[name] for name in ("since", "until", "who", "department", "register", "field", "action", "reason")]
+        names = ("since", "until", "section", "register", "who", "department", "field", "action", "reason")
+        return [self[name] for name in names]
 
 
 class RecordDaysForm(ProjectForm):
@@ -146,6 +159,8 @@ class RecordDaysForm(ProjectForm):
 
 
 def _words(name: str, value: Any) -> str:
+    if name == "section":
+        return value.full_name
     if name == "register":
         return registers.filter_label(value)
     return str(ChangeSearchForm.base_fields[name].prepare_value(value))

@@ -31,6 +31,7 @@ class IndexedChange(models.Model):
     actor = models.BigIntegerField("操作者の番号", null=True)
     actor_name = models.CharField("操作者", max_length=100)
     actor_department = models.CharField("操作者の所属", max_length=200, blank=True)
+    deputy_note = models.CharField("代理", max_length=200, null=True)  # 「収納課長の代理」; null for all but a deputy
     action = models.CharField("操作", max_length=60)
     action_label = models.CharField("操作の名称", max_length=100)
     reason = KeyedTextField("理由", blank=True)
@@ -55,6 +56,11 @@ class IndexedChange(models.Model):
 
     def __str__(self) -> str:
         return f"{self.action_label}　{self.subject}"
+
+    @property
+    def actor_label(self) -> str:
+        """The actor's name, and whom a deputy stood in for."""
+        return f"{self.actor_name}（{self.deputy_note}）" if self.deputy_note else self.actor_name
 
     @property
     def subject_label(self) -> str:

@@ -11,6 +11,7 @@ from nerima_core.history.write_context import Actor
 from nerima_core.organization import locks, rules
 from nerima_core.organization.models import Department, Ward
 from oversight.audits.models import AuditRotation, AuditTurn
+from oversight.audits.plan_access import require_plan_access
 from oversight.audits.rotation.schedule import Schedule
 
 
@@ -52,9 +53,10 @@ def assign_turn(
 ) -> AuditTurn:
     """Set the fiscal year in which the department is to be audited (割当年度). None excludes it from the plan.
 
-    Raises DomainError, StaleEdit, ReasonRequired, ValidationError.
+    Raises DomainError, OwnAuditPlan, StaleEdit, ReasonRequired, ValidationError.
     """
     rotation = locks.lock_and_authorize(rotation, actor, "assign_turn")
+    require_plan_access(department, actor, "assign_turn", reason)
     if rotation.is_cancelled:
         raise DomainError("この中期監査計画は取り消されています。取消しを戻してから変更してください。")
     if year is not None and year not in rotation.span:

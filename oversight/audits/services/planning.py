@@ -9,18 +9,19 @@ from django.db.models import Q
 from django.utils import timezone
 
 from nerima_core.common.wareki import format_date
-from nerima_core.history.errors import DomainError, ReasonRequired
+from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import Actor
 from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.services import tell
 from nerima_core.organization import rules
 from nerima_core.organization.charge_holders import holders
+from nerima_core.organization.locks import lock_rows
 from nerima_core.organization.models import Department, User
 from nerima_core.organization.models.users import in_service
 from nerima_core.organization.permissions.grants import STAFF
 from oversight.audits.independence import departments_of, require_other_department
 from oversight.audits.models import Audit, AuditFinding, Auditor, AuditStatus
-from oversight.audits.plan_access import OwnAuditPlan, PlanAccess, plan_access
+from oversight.audits.plan_access import require_plan_access
 from oversight.audits.services.rows import locked
 
 
@@ -33,16 +34,20 @@ def plan_audit(
     with_security: bool,
     planned_on: date | None,
     actor: Actor,
+    reason: str = "",
 ) -> Audit:
     """監査の計画: one more department in the plan of a year.
 
-    Raises ValidationError (a day of another year, or one on which the department does not exist).
+    Raises OwnAuditPlan, ReasonRequired, ValidationError (a day of another year, one on which the department does not
+    exist, or one on which it is audited already).
     """
     rules.require_action(actor, "plan_audit")
+    require_plan_access(department, actor, "plan_audit", reason)
     _require_existing(department, planned_on)
     given = {"fiscal_year": fiscal_year, "department": department, "kind": kind, "planned_on": planned_on}
     audit = Audit(**given, with_security=with_security, name=department.full_name, token=uuid4())
-    return audit.store_as(actor, action="plan_audit")
+    _require_free_day(audit, planned_on)
+    return audit.store_as(actor, action="plan_audit", reason=reason)
 
 
 @transaction.atomic
@@ -54,9 +59,21 @@ def edit_audit(
     audit.check_lock(lock)
     if planned_on != audit.planned_on:
         _require_existing(audit.department, planned_on)
+        _require_free_day(audit, planned_on)
     return audit.store_as(
         actor, action="edit_audit", reason=reason, kind=kind, with_security=with_security, planned_on=planned_on
     )
+
+
+def _require_free_day(audit: Audit, day: date | None) -> None:
+    """Raise ValidationError if the department has another audit on `day`, or for None another without any day."""
+    lock_rows(Department.objects.filter(pk=audit.department_id))  # two people may plan at once
+    others = Audit.objects.in_fiscal_year(audit.fiscal_year).filter(department=audit.department_id)
+    same_day = Q(held_on=day) | Q(held_on=None, planned_on=day) if day else Q(held_on=None, planned_on=None)
+    if others.filter(same_day).exclude(pk=audit.pk).exists():
+        when = f"{format_date(day)}の" if day else "予定日が未定の"
+        message = f"「{audit.department}」には、{when}監査が既にあります。別の監査であれば、別の日を入力してください。"
+        raise ValidationError({"planned_on": message})
 
 
 def _require_existing(department: Department, day: date | None) -> None:
@@ -131,9 +148,5 @@ def _carrying_out(audit: Audit) -> set[User]:
 def _locked_for_planner(audit: Audit, actor: Actor, action: str, reason: str) -> Audit:
     """Lock the audit, and keep the audited 課 from changing its plan. Raises OwnAuditPlan, ReasonRequired."""
     audit = locked(audit, actor, action)
-    access = plan_access(audit, actor, timezone.localdate())
-    if access is PlanAccess.REFUSED:
-        raise OwnAuditPlan
-    if access is PlanAccess.WITH_REASON and not reason.strip():
-        raise ReasonRequired(f"自課の{rules.RULES[action].label}")
+    require_plan_access(audit.department, actor, action, reason)
     return audit

@@ -9,6 +9,7 @@ from django.db.models import Model, QuerySet
 
 from nerima_core.history import actions
 from nerima_core.history.changes import ValueFormatter
+from nerima_core.history.deputies import with_deputy_note
 from nerima_core.history.record_history import VersionRow
 from nerima_core.history.versions import VersionModel
 from oversight.audits.sheet_history.action_kinds import KIND_BY_ACTION, ActionKind
@@ -22,12 +23,12 @@ _SET_IN_STAGES = {"status", "route", "valid_from", "valid_to", "replaces_id"}
 @dataclass(frozen=True)
 class Person:
     pk: int | None
-    name: str
+    name: str  # with 「…の代理」 for a deputy
     department: str
 
     def __str__(self) -> str:
         section = self.department.rpartition(" ")[2]
-        return self.name if section in self.name else f"{section} {self.name}"
+        return self.name if section in self.name.partition("（")[0] else f"{section} {self.name}"
 
 
 @dataclass(frozen=True, eq=False)
@@ -104,7 +105,9 @@ def _writes_in(history: QuerySet) -> Iterator[Write]:
             table=entry._meta.db_table,
             number=entry.history_id,
             when=entry.history_date,
-            person=Person(entry.history_user_id, entry.actor_name, entry.actor_department),
+            person=Person(
+                entry.history_user_id, with_deputy_note(entry.actor_name, entry.actor_role), entry.actor_department
+            ),
             action=entry.action,
             label=entry.action_label,
             reason=actions.entered_reason(entry.action, entry.action_label, entry.history_change_reason or ""),

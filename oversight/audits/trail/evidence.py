@@ -22,14 +22,16 @@ from nerima_core.common.zip_entries import add_file
 from nerima_core.history import encrypted_texts, signing
 from nerima_core.history.anchors import Anchor
 from nerima_core.history.chain import tables
+from nerima_core.history.changes import between
 from nerima_core.history.links import Link
 from nerima_core.history.optional_encryption import SealableRow
 from nerima_core.history.sealed import SealedField
 from nerima_core.history.verification import Fault
 from nerima_core.printing import output, pdf
 from oversight.audits.models import IndexedChange
-from oversight.audits.trail import display, indexing
-from oversight.audits.trail.searching import COLUMNS
+from oversight.audits.trail import display, draft_reasons, indexing
+from oversight.audits.trail.file_columns import evidence_columns
+from oversight.audits.trail.internal_fields import without_internal
 
 # More changes than anybody reads on paper; a search is narrowed first. A record's evidence has all of its changes.
 MOST = 500
@@ -60,14 +62,23 @@ class Evidence:
         return f"{len(self.links):,}件の履歴に、改ざんはありません"
 
 
+def changes_in(links: Iterable[Link], compare: indexing.Compare = between) -> list[IndexedChange]:
+    """Return the changes that the links record, without their internal fields."""
+    changes = indexing.told(links, compare)
+    for change in changes:
+        change.changes = without_internal(change.register, change.changes)
+    return changes
+
+
 def packed(evidence: Evidence) -> bytes:
     """The zip."""
     anchor, last = Anchor.now(evidence.made_at), Link.objects.order_by("-sequence").first()
-    rows = [[column.value(change) for column in COLUMNS] for change in evidence.changes]
+    columns = evidence_columns(evidence.changes)
+    rows = [[column.value(change) for column in columns] for change in evidence.changes]
     keys = dict.fromkeys([signing.public_key(), *settings.HISTORY_PUBLIC_KEYS])
     files = {
         "changes.pdf": printed(evidence),
-        "changes.csv": csv_bytes([column.label for column in COLUMNS], rows, "utf-8-sig").content,
+        "changes.csv": csv_bytes([column.label for column in columns], rows, "utf-8-sig").content,
         "chain.jsonl": _chain(evidence.links, last).encode(),
         "anchor.txt": anchor.signed.encode(),
         "keys.txt": "".join(f"{key}\n" for key in keys).encode(),
@@ -85,8 +96,10 @@ def packed(evidence: Evidence) -> bytes:
 def printed(evidence: Evidence) -> bytes:
     """The sheet to be read; a character without a shape prints as 〓, and stands in the CSV."""
     numbers = {change.sequence for change in evidence.changes}
-    changes = indexing.told([link for link in evidence.links if link.sequence in numbers], display.between)
+    changes = changes_in([link for link in evidence.links if link.sequence in numbers], display.between)
+    reasons = draft_reasons.reasons_by_sequence(changes)
     for change in changes:
+        change.reason = reasons.get(change.sequence, change.reason)
         name = evidence.versions.get((change.register, change.record))
         change.subject = name or display.subject(change.register, change.subject)
     long_rows = {change.sequence for change in changes if _exceeds_page(change)}

@@ -18,6 +18,7 @@ from nerima_core.common.text import search_key
 from nerima_core.history import deleted_rows
 from nerima_core.history.chain import tables
 from nerima_core.history.changes import Change, between
+from nerima_core.history.deputies import deputy_note
 from nerima_core.history.encrypted_texts import Decrypted
 from nerima_core.history.links import Link
 from nerima_core.history.optional_encryption import SealableRow
@@ -117,6 +118,7 @@ def _row(link: Link, model: Any, changes: list[Change], subjects: Mapping[Record
         actor=said["history_user_id"],
         actor_name=said["actor_name"],
         actor_department=said["actor_department"],
+        deputy_note=deputy_note(said.get("actor_role", "")) or None,
         action=said["action"],
         action_label=said["action_label"],
         reason=said["history_change_reason"] or "",

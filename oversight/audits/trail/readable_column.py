@@ -11,11 +11,12 @@ from nerima_core.history.chain import tables
 from nerima_core.history.links import Link
 from oversight.audits.models import IndexedChange
 from oversight.audits.trail import display, indexing
+from oversight.audits.trail.internal_fields import without_internal
 from oversight.audits.trail.searching import change_lines
 
 
 def readable_column(rows: Sequence[IndexedChange]) -> Column:
-    """Return an export column with each row's changes, showing codes and JSON as readable text.
+    """Return an export column with each row's changes, with codes and JSON as readable text and no internal field.
 
     The history is read again only for rows that changed a coded field.
     """
@@ -27,7 +28,7 @@ def readable_column(rows: Sequence[IndexedChange]) -> Column:
         for named in indexing.told(links, display.between):
             indexed = coded[named.sequence]
             texts[named.sequence] = _merged_lines(indexed, named, labels[indexed.register])
-    return Column("変更の内容（表示用）", lambda row: texts.get(row.sequence) or change_lines(row))
+    return Column("変更の内容（表示用）", lambda row: texts.get(row.sequence) or _lines(row.register, row.changes))
 
 
 def _merged_lines(indexed: IndexedChange, named: IndexedChange, coded_labels: set[str]) -> str:
@@ -43,4 +44,8 @@ def _merged_lines(indexed: IndexedChange, named: IndexedChange, coded_labels: se
             changes += parts
         else:
             changes.append(change)
-    return change_lines(IndexedChange(changes=changes))
+    return _lines(indexed.register, changes)
+
+
+def _lines(register: str, changes: Sequence[Sequence[str]]) -> str:
+    return change_lines(IndexedChange(changes=without_internal(register, changes)))

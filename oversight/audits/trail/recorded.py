@@ -25,6 +25,7 @@ from nerima_core.printing import sheets
 from nerima_core.printing.errors import NoLayout
 from oversight.audits.sheet_history.links import history_url
 from oversight.audits.trail import display, registers
+from oversight.audits.trail.internal_fields import is_internal
 from registry.activities import presenting as activities
 from registry.activities.models import Activity, ActivityVersion, CollectingForm
 from registry.file_register import presenting as files
@@ -178,7 +179,9 @@ class Recorded:
 
     def boxes(self, state: State, than: State | None = None) -> list[Change]:
         """Every box that was filled in on that day; with `than`, those that differ."""
-        return display.between([(than.row if than else None, state.row)])[0]
+        register = type(state.row.instance)._meta.label_lower
+        boxes = display.between([(than.row if than else None, state.row)])[0]
+        return [box for box in boxes if not is_internal(register, box.label, box.before, box.after)]
 
     def links(self) -> list[Link]:
         """Its part of the chain."""

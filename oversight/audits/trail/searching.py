@@ -3,25 +3,20 @@
 from collections.abc import Mapping
 from contextlib import suppress
 from datetime import date, datetime, time, timedelta
-from functools import reduce
-from operator import or_
 from typing import Any
 
 from django.db.models import Count, Max, Min, Q, QuerySet, TextField, Value
 from django.db.models.functions import Coalesce, Replace
 from django.utils import timezone
 
-from nerima_core.common import business_number
-from nerima_core.common.list_exports import Column
-from nerima_core.common.templatetags.ui import moment_text
 from nerima_core.common.text import name_key, search_key
 from nerima_core.common.wareki import format_date, parse
 from nerima_core.history import encrypted_texts
+from nerima_core.organization.models.departments import with_predecessors
 from oversight.audits.models import IndexedChange
 from oversight.audits.models.changes import BY_PERSON
-from oversight.audits.trail import registers
+from oversight.audits.trail import ownership, registers
 from oversight.audits.trail.field_labels import changed_field
-from registry.activities.models import Activity, ActivityVersion
 
 # More than these are counted as 「1,000件以上」: a list says how much there is, not to the last one.
 COUNTED = 1_000
@@ -30,6 +25,7 @@ MOST_IN_A_FILE = 20_000
 _SCOPES = {
     "q": "キーワードは、対象の名称と変更された値から探しました。理由、操作者、操作、暗号化された内容は対象外です。",
     "field": "変更項目は、項目の名称から探しました。",
+    "section": "記録の所管課は、その課と、その前身の課の記録から探しました。",
     "department": "所属は、操作した時点の名称から探しました。",
 }
 
@@ -58,23 +54,13 @@ def found(asked: Mapping[str, Any]) -> QuerySet[IndexedChange]:
         rows = rows.filter(changed_field(asked["field"]))
     for word in (asked.get("q") or "").split():
         rows = rows.alias(unspaced=Replace("key", Value(" "), output_field=TextField()))
-        rows = rows.filter(reduce(or_, map(_keyword, [word, *_names_of_number(word)])))
+        rows = rows.filter(ownership.of_activity_number(word) or _keyword(word))
+    if asked.get("section"):
+        rows = rows.filter(ownership.of_departments(with_predecessors([asked["section"].pk], day=date.max)))
     rows = rows.filter(**conditions)
     for name, column in (("department", "actor_department"), ("action", "action_label"), ("reason", "reason")):
         rows = _with_words(rows, column, asked[name]) if asked.get(name) else rows
     return rows
-
-
-def _names_of_number(word: str) -> list[str]:
-    """Return the number as it is stored, and every name that its activity has had. Most rows have the name only."""
-    try:
-        number = business_number.parse(word).number
-    except business_number.BusinessNumberError:
-        return []
-    activities = Activity.objects.filter(number=number)
-    versions = ActivityVersion.history.filter(activity_id__in=activities.values("pk")).exclude(name="")
-    names = list(versions.order_by().values_list("name", flat=True).distinct())
-    return [number, *names] if names else []
 
 
 def _keyword(word: str) -> Q:
@@ -131,16 +117,3 @@ def activity_of(rows: QuerySet[IndexedChange]) -> list[dict[str, Any]]:
 def change_lines(change: IndexedChange) -> str:
     """「所管課：収納課 → 税務課」, a line for each box."""
     return "\n".join(f"{label}：{before or '空欄'} → {after or '空欄'}" for label, before, after in change.changes)
-
-
-COLUMNS = [
-    Column("番号", lambda row: str(row.sequence)),
-    Column("日時", lambda row: moment_text(row.written_at)),
-    Column("操作者", lambda row: row.actor_name),
-    Column("所属", lambda row: row.actor_department),
-    Column("操作", lambda row: row.action_label),
-    Column("台帳", lambda row: registers.released_names().get(row.register) or row.register_name),
-    Column("対象", lambda row: row.subject),
-    Column("変更の内容", change_lines),
-    Column("理由・取込みのファイル", lambda row: row.reason),
-]

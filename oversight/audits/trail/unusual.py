@@ -6,7 +6,7 @@ from datetime import date, datetime
 from typing import Any
 
 from django.db.models import Count, F, Max, Min, QuerySet
-from django.db.models.functions import ExtractHour, TruncDate, TruncHour
+from django.db.models.functions import Coalesce, ExtractHour, TruncDate, TruncHour
 
 from nerima_core.common.working_days import is_closed
 from nerima_core.organization.permissions import RULES
@@ -72,8 +72,16 @@ def audit_plan_changes(since: date, until: date) -> QuerySet[IndexedChange]:
     """Return the cancelled audits, and the changes that the office made to the plan of its own audit."""
     # Besides a cancellation, only a change by the audited 課 is asked for a reason. A step without one stores its
     # label.
-    changes = changes_by_people(since, until).filter(action__in=PLAN_ACTIONS)
+    changes = changes_by_people(since, until).filter(action__in=["plan_audit", *PLAN_ACTIONS])
     return changes.exclude(reason="").exclude(reason=F("action_label"))[: SHOWN + 1]
+
+
+def approvals_by_deputies(since: date, until: date) -> QuerySet[IndexedChange]:
+    """Return the approvals that a deputy gave (代決), the newest first."""
+    changes = changes_by_people(since, until).filter(deputy_note__isnull=False, action__startswith="approve_")
+    # An approval also writes the parts of what is approved, such as a proposal's sheets. Its first row stands for all.
+    firsts = changes.order_by().values(group=Coalesce("operation", "sequence")).annotate(first=Min("sequence"))
+    return changes.filter(sequence__in=firsts.values("first"))[: SHOWN + 1]
 
 
 def filed_late(since: date, until: date) -> QuerySet[Proposal]:

@@ -38,7 +38,7 @@ from oversight.audits.trail import (
     unusual,
 )
 from oversight.audits.trail.evidence import Evidence
-from oversight.audits.trail.readable_column import readable_column
+from oversight.audits.trail.file_columns import list_columns
 from oversight.audits.trail.recorded import Recorded
 from oversight.audits.views.change_columns import COLUMNS
 
@@ -69,7 +69,7 @@ class ChangeListView(ListView):
             self.left = backlog.index_before_page()
         if makes_file and not self.errors:
             if (rows := _few(self.listed, searching.MOST_IN_A_FILE)) is not None:
-                export = list_exports.of(self.title, [*searching.COLUMNS, readable_column(rows)], rows, self.today)
+                export = list_exports.of(self.title, list_columns(rows), rows, self.today)
                 export = self.describe_export(export)
                 return list_exports.export_response(request, export, IndexedChange.objects.none())
             self.refusal = _too_many(searching.MOST_IN_A_FILE)
@@ -245,7 +245,7 @@ def _answer_evidence(
     chapters: Sequence[VersionSummary] = (),
 ) -> HttpResponse:
     now, actor = timezone.now(), request.user.acting_as("change_evidence")
-    changes_told, made_by = indexing.told(shown), f"{actor.department}　{actor.name}".strip()
+    changes_told, made_by = evidence.changes_in(shown), f"{actor.department}　{actor.name}".strip()
     names = {(one.version._meta.label_lower, one.version.pk): one.name for one in chapters}
     made = Evidence(title, conditions, changes_told, links, registers.with_table_labels(faults), now, made_by, names)
     return download(evidence.packed(made), f"evidence-{timezone.localtime(now):%Y%m%d-%H%M}.zip", "application/zip")
@@ -273,6 +273,7 @@ def unusual_changes(request: HttpRequest) -> HttpResponse:
         "masses": unusual.in_masses(since, until, policy) if policy else [],
         "corrections": unusual.corrections(since, until),
         "audit_plans": unusual.audit_plan_changes(since, until),
+        "deputies": unusual.approvals_by_deputies(since, until),
         "late": unusual.filed_late(since, until),
         "unchecked": unreviewed_changes.without_second_person(since, until),
         "unfiled": unreviewed_changes.without_procedure(since, until),

@@ -111,6 +111,7 @@ class AddFindingView(AuditFormView):
 class FindingFormView(ServiceFormView):
     queryset = _FINDINGS
     list_page = LIST_PAGE
+    template_name = "audits/finding_form.html"
 
     def get_object(self) -> AuditFinding:
         finding: AuditFinding = super().get_object()
@@ -122,6 +123,7 @@ class EditFindingView(FindingFormView):
     form_class = EditFindingForm
     service = services.edit_finding
     heading = "指摘事項の編集"
+    template_name = "web/form.html"  # its fields show the finding
 
     def form_options(self) -> dict[str, Any]:
         return {"items": items_of(self.object.audit)}

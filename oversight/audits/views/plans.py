@@ -103,7 +103,15 @@ class AuditListView(ListView):
     def page_context(self, page: ListPage) -> dict[str, Any]:
         papers = rules.permitted(AuditPaper.objects.standing().with_dispatch(), self.user, "view_auditpaper")
         may = {action for action in ("draft_audit_paper", "view_auditpaper") if rules.may(self.user, action)}
-        return {"year": self.year, "label": self.label, "papers": papers.filter(fiscal_year=self.year), "may": may}
+        earlier = [year for year in self.other_years if year < min(self.year, fiscal_year.of(self.today))]
+        unfinished = self.get_queryset().filter(status=AuditStatus.PLANNED, fiscal_year__in=earlier)
+        return {
+            "year": self.year,
+            "label": self.label,
+            "papers": papers.filter(fiscal_year=self.year),
+            "may": may,
+            "unfinished": unfinished.prefetch_related(None).order_by("fiscal_year", "planned_on", "pk"),
+        }
 
 
 class PlanAuditView(ServiceFormView):
@@ -133,6 +141,13 @@ class PlanAuditView(ServiceFormView):
     def get_initial(self) -> dict[str, Any]:
         return {"department": self.request.GET.get("department")}
 
+    def get_form(self, form_class: Any = None) -> Any:
+        form = super().get_form(form_class)
+        department = form.fields["department"].queryset.filter(pk=parse_pk(str(form["department"].value()))).first()
+        if department and plan_access(department, self.user, self.today) is PlanAccess.WITH_REASON:
+            form.fields["reason"] = textarea_field("理由", help_text=_OWN_AUDIT)
+        return form
+
     def page_context(self, form: Any) -> dict[str, Any]:
         return {"years": [(year, fiscal_year.label(year)) for year in self.years if year != self.year]}
 
@@ -142,7 +157,7 @@ class PlanFormView(AuditFormView):
 
     @cached_property
     def access(self) -> PlanAccess:
-        return plan_access(self.object, self.user, self.today)
+        return plan_access(self.object.department, self.user, self.today)
 
     def prepare(self) -> None:
         if self.access is PlanAccess.REFUSED:

@@ -48,7 +48,7 @@ def view_audit(request: HttpRequest, pk: int) -> HttpResponse:
     if is_own_audit(request.user, audit.department, timezone.localdate()):
         may -= _NOT_FOR_THE_AUDITED
         if not may.isdisjoint(PLAN_ACTIONS):
-            access = plan_access(audit, request.user, timezone.localdate())
+            access = plan_access(audit.department, request.user, timezone.localdate())
     if access is PlanAccess.REFUSED:
         may -= set(PLAN_ACTIONS)
     context = {

@@ -12,6 +12,7 @@ from nerima_core.common.wareki import format_date
 from nerima_core.files import services as files
 from nerima_core.files.forms import Upload
 from nerima_core.history import bulk
+from nerima_core.history.deputies import with_deputy_note
 from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import Actor
 from nerima_core.notices.mail_text import mailable
@@ -106,10 +107,11 @@ def approve_self_check(sheet: SelfCheck, *, actor: Actor, on: date, on_paper: Pa
     # Clear the follow-up of answers that were unmet (否) only before the self-check was returned.
     for row in sheet.answers.exclude(reply=CheckReply.UNMET).exclude(status=""):
         row.store_as(actor, action="approve_self_check", status="", return_reason="", improved_on=None)
+    name, _, role = actor.acting_as("approve_self_check")
     values = {
         "status": CheckStatus.SUBMITTED,
         "submitted_on": on,
-        "approver": paper.approver if paper else actor.acting_as().name,
+        "approver": paper.approver if paper else with_deputy_note(name, role)[:100],
     }
     return sheet.store_as(actor, action="approve_self_check", reason=str(paper or ""), **values)
 

@@ -304,7 +304,7 @@ def approval_in_batch(proposal: Proposal) -> list[Line]:
     batch = batches.first()
     if batch is None or batch.approved_by is None or batch.approved_on is None:
         return []
-    return [(SIGNATURES[-1], f"{batch.approved_by.name}（{format_date(batch.approved_on)}、{batch}で承認）")]
+    return [(SIGNATURES[-1], f"{batch.approver_name}（{format_date(batch.approved_on)}、{batch}で承認）")]
 
 
 def entered_changes(line: RenewalLine) -> list[ChangedFact]:

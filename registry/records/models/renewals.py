@@ -12,6 +12,7 @@ from django.urls import reverse
 from nerima_core.common import fiscal_year
 from nerima_core.common.detail_urls import HasPage
 from nerima_core.common.validators import reason_text
+from nerima_core.history.deputies import with_deputy_note
 from nerima_core.history.locking import CountedSaves
 from nerima_core.history.models import TrackedModel
 from nerima_core.organization.models import Department, User
@@ -75,6 +76,13 @@ class RenewalBatch(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
 
     def __str__(self) -> str:
         return f"{fiscal_year.label(self.fiscal_year)}の年度更新"
+
+    @property
+    def approver_name(self) -> str:
+        """The name of the user who approved the batch, and whom a deputy stood in for. Costs a query."""
+        approvals = self.history.filter(action="approve_renewal", history_user_id=self.approved_by_id)
+        role = approvals.order_by("history_id").values_list("actor_role", flat=True).last() or ""
+        return with_deputy_note(self.approved_by.name, role) if self.approved_by else ""
 
     @property
     def table_url(self) -> str:

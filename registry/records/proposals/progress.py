@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from nerima_core.common.municipality import localize
 from nerima_core.common.wareki import format_date
+from nerima_core.history.deputies import deputy_note, with_deputy_note
 from nerima_core.organization import features, rules
 from nerima_core.organization.models import User
 from nerima_core.organization.paper_approvals import SKIPPED
@@ -233,9 +234,11 @@ class ProposalProgress:
         if SKIPPED in step.get("reason", ""):
             note += f"。{step['reason']}"
         elif is_own:
-            note += f"。{step['name']}が自ら起案して提出（別の職員の承認なし）"
+            note += f"。{with_deputy_note(step['name'], step['role'])}が自ら起案して提出（別の職員の承認なし）"
         elif self_approver_of(self.proposal):
             note += "。依頼した本人が承認（自己承認）"
+        if not is_own and deputy_note(step.get("role", "")):
+            note += f"。{with_deputy_note(step['name'], step['role'])}が承認"
         if is_own:
             return [Step("提出", done=True, note=note)]
         return [self._request(), Step("課長の承認", done=True, note=note)]

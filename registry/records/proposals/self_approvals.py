@@ -32,16 +32,16 @@ def self_approver() -> Subquery:
 
 @cache
 def submission() -> Subquery:
-    """Return a Proposal subquery for the step that last sent it to the office, as JSON: `action`, `name`, `reason`."""
+    """Return a Proposal subquery for the step that last sent it to the office, as JSON; see `submission_of`."""
     is_sent = Q(action__in=[*OWN_FILINGS, "approve_proposal", "approve_renewal"])
     is_made = Q(action__in=[BULK_UPDATE, ABOLITION], history_type="+", written_by=None)
     steps = Proposal.history.filter(is_sent | is_made, id=OuterRef("pk"))
-    told = JSONObject(action="action", name="actor_name", reason="history_change_reason")
+    told = JSONObject(action="action", name="actor_name", role="actor_role", reason="history_change_reason")
     return Subquery(steps.order_by("-history_id").values(told=told)[:1])
 
 
 def submission_of(proposal: Proposal) -> dict[str, str]:
-    """Return the `action`, `name` and `reason` of the step that last sent the proposal to the office, or {}.
+    """Return the `action`, `name`, `role` and `reason` of the step that last sent the proposal to the office, or {}.
 
     It costs a query unless `proposal` is annotated with `submission`.
     """

@@ -20,7 +20,10 @@ from oversight.audits.models import Audit, AuditFinding, Auditor, AuditPaper, Au
 from oversight.audits.plan_access import has_outside_planner
 from oversight.audits.services.results import Gaps, gaps_of, require_independent_team
 
-_NO_FINALIZER = "結果を確定できる利用者がいません。監査対象の課に属さない職員に役割「監査」を登録するよう、管理者に依頼してください。"
+_NO_FINALIZER = (
+    "結果を確定できる利用者がいません。"
+    "監査対象の課に属さない職員に役割「監査」を登録するよう、管理者に依頼してください。"
+)
 
 
 @dataclass(frozen=True)

@@ -62,7 +62,7 @@ def test_a_number_finds_its_activity_and_records_and_no_namesake(auditor):
         version = registered_activity(name=name, number_as_printed=number)
         change_of(version, items=f"項目{number[-2:]}")
         proposal = drafting.create_proposal(title="案件", department=version.department, actor=SYSTEM)
-        (sheet,) = drafting.add_records(proposal, kind=LINKAGE, activities=[version.activity], actor=SYSTEM)
+        (sheet,) = drafting.add_records(proposal, kind=LINKAGE, activities=[version], actor=SYSTEM)
         made.edited(sheet, purpose=f"目的{number[-2:]}")
     rows = exported(auditor, q="１３０９－１４")
     text = "".join(row["変更の内容"] for row in rows)

@@ -78,7 +78,7 @@ def activity_numbers(rows: Sequence[IndexedChange]) -> dict[tuple[str, int], str
                 written = route.history.objects.filter(**{f"{route.key}__in": batch}).order_by()
                 for record, activity in written.values_list(route.key, route.lookup).distinct():
                     owners[register, record].add(activity)
-    numbers = dict(Activity.objects.exclude(number="").values_list("pk", "number")) if owners else {}
+    numbers = dict(Activity.objects.values_list("pk", "number")) if owners else {}
     return {key: "、".join(sorted(numbers[pk] for pk in found if numbers.get(pk))) for key, found in owners.items()}
 
 

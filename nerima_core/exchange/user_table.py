@@ -231,7 +231,8 @@ class UserResource(RegisterResource):
         for held in self.charges.get(user.pk, []):
             if (*wanted[:2], wanted[-1]) != (held.department_id, held.role, held.stands_in_for):
                 continue
-            first, end = wanted[2], self.fields["valid_to"]
+            first = wanted[2]
+            end = self.fields["valid_to"]
             has_begun = first is None or (held.valid_from or first) <= first
             has_ended = held.valid_to is not None and held.valid_to <= (first or self.today)
             with suppress(ValueError, ValidationError):  # told at its cell

@@ -45,16 +45,17 @@ def find(
     before: Sequence[Department], after: Sequence[Successor], on: date, choices: Mapping[str, int]
 ) -> list[RivalHeads]:
     """Return the successors that would gain a second head. In a split, `choices` says where each head goes."""
-    existing = {one.pk: place for place, one in enumerate(after) if isinstance(one, Department)}
+    existing = {unit.pk: place for place, unit in enumerate(after) if isinstance(unit, Department)}
     heads = Assignment.objects.as_of(on).filter(role=Role.HEAD, stands_in_for=None, user__is_active=True)
-    heads = heads.filter(department__in=[*(one.pk for one in before), *existing])
+    heads = heads.filter(department__in=[*(unit.pk for unit in before), *existing])
     arriving: dict[int | None, list[Assignment]] = defaultdict(list)
     for row in heads.select_related("user").order_by("pk"):
         moves_to = 0 if len(after) == 1 else choices.get(f"{reassignment.key_of(Assignment, 'department')}:{row.pk}")
         arriving[existing.get(row.department_id, moves_to)].append(row)
     found = []
     for place, successor in enumerate(after):
-        rows, key = arriving[place], f"head:{place}"
+        rows = arriving[place]
+        key = f"head:{place}"
         users = {row.user_id for row in rows}
         if len(users) > 1 and len({row.department_id for row in rows}) > 1:
             chosen = choices.get(key)
@@ -64,16 +65,16 @@ def find(
 
 def require_answers(rivals: Sequence[RivalHeads]) -> None:
     """Raise DomainError if a department's head has not been chosen."""
-    if names := [one.department_name for one in rivals if one.chosen is None]:
+    if names := [rivalry.department_name for rivalry in rivals if rivalry.chosen is None]:
         raise DomainError(f"{'、'.join(names)}の、改正後の課長を選択してください。")
 
 
 def end_unchosen(rivals: Sequence[RivalHeads], on: date, write: WriteContext) -> None:
     """End on `on` the roles of the heads who were not chosen, and those of their deputies."""
-    for one in rivals:
-        if one.chosen in (None, ALL_STAY):
+    for rivalry in rivals:
+        if rivalry.chosen in (None, ALL_STAY):
             continue
-        for head in (row for row in one.assignments if row.user_id != one.chosen):
+        for head in (row for row in rivalry.assignments if row.user_id != rivalry.chosen):
             deputies = Assignment.objects.filter(stands_in_for=head.user, department=head.department_id)
             for row in (head, *deputies.filter(Q(valid_to=None) | Q(valid_to__gt=on))):
                 row.end_on(on)

@@ -52,7 +52,7 @@ def is_own_audit(user: User, auditee: Department, day: date) -> bool:
 
 def own_departments(user: User) -> set[int]:
     """Return the departments that the user belongs to. The only officer acts for all, but belongs to just one."""
-    return user.departments_of(one for one in user.assignments_today if not one.is_proxy)
+    return user.departments_of(held for held in user.assignments_today if not held.is_proxy)
 
 
 def with_reporter(rows: QuerySet, report: str) -> QuerySet:

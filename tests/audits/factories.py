@@ -1,6 +1,6 @@
 """Audits and trainings for tests, brought to their state by the services themselves."""
 
-from datetime import date
+from datetime import date, timedelta
 from io import BytesIO
 from typing import Any
 
@@ -52,7 +52,8 @@ def eight_items() -> list[AuditItem]:
 
 def planned(department: Department | None = None, **values: Any) -> Audit:
     """予定: an audit of 令和6年度 by somebody of another department."""
-    given = {"fiscal_year": 2024, "kind": "office", "with_security": False, "planned_on": HELD_ON} | values
+    day = HELD_ON - timedelta(days=Audit.objects.filter(department=department).count())  # no two on one day
+    given = {"fiscal_year": 2024, "kind": "office", "with_security": False, "planned_on": day} | values
     audit = plan_audit(department=department or DepartmentFactory(), actor=SYSTEM, **given)
     office = DepartmentFactory(name="情報公開課")
     name_auditor(audit, user=None, department=office, name="情報公開課 主査", actor=SYSTEM, on=TODAY)

@@ -115,7 +115,7 @@ def test_a_department_hears_of_its_self_check_but_not_its_member_who_asked_for_i
 def test_a_department_hears_of_its_audit_but_not_its_member_who_planned_it(section):
     head, planner = person(Role.HEAD, section), person(Role.OFFICE, section)
     AssignmentFactory(user=planner, department=section, role=Role.CLERK)
-    planned = {"fiscal_year": 2026, "kind": "office", "with_security": False}
+    planned = {"fiscal_year": 2026, "kind": "office", "with_security": False, "reason": "他に担当者がいないため"}
     audit = plan_audit(department=section, planned_on=date(2026, 9, 1), actor=planner, **planned)
     drop_audit(audit, reason="延期", actor=planner)
     assert heard(head) == [f"{audit}が計画されました。予定日：令和8年9月1日", f"{audit}は、取りやめになりました。"]

@@ -48,7 +48,8 @@ def _reasons(register: str, keys: set[int]) -> dict[tuple[int, datetime], str]:
     returns_by_write = {}
     writes = model.history.filter(id__in=keys, valid_from=None).order_by("history_id").values_list(*_COLUMNS)
     for key, when, action, label, stored in writes:
-        reason, kind = actions.entered_reason(action, label, stored or ""), KIND_BY_ACTION.get(action)
+        reason = actions.entered_reason(action, label, stored or "")
+        kind = KIND_BY_ACTION.get(action)
         if kind is ActionKind.RETURN:
             returned[key] = f"差戻し後の修正（差戻しの理由：{reason}）" if reason else "差戻し後の修正"
         elif kind is ActionKind.DRAFTING and reason:

@@ -106,7 +106,7 @@ def _routes(owner: type[Model]) -> dict[str, list[_Route]]:
         else:
             routes = [_Route(history, "id", lookup) for lookup in _lookups_upward(model, owner, ())]
             for child, name in _children(model, owner):
-                routes += [_Route(child.history.model, name, one) for one in _lookups_upward(child, owner, (model,))]
+                routes += [_Route(child.history.model, name, path) for path in _lookups_upward(child, owner, (model,))]
         found[model._meta.label_lower] = routes
     return found
 
@@ -135,10 +135,10 @@ def _lookups_upward(model: type[Model], owner: type[Model], visited: tuple[type[
         parent: Any = field.related_model
         if parent in (owner, *visited) or (model, field.name) in _VERSIONS_OF.get(parent, ()):
             continue
-        yield from (f"{field.name}__{one}" for one in _lookups_upward(parent, owner, (*visited, model)))
+        yield from (f"{field.name}__{path}" for path in _lookups_upward(parent, owner, (*visited, model)))
         for child, name in _children(parent, owner):
             back = f"{field.name}__{child._meta.get_field(name).related_query_name()}"
-            yield from (f"{back}__{one}" for one in _lookups_upward(child, owner, (*visited, model, parent)))
+            yield from (f"{back}__{path}" for path in _lookups_upward(child, owner, (*visited, model, parent)))
 
 
 def _is_parent(model: Any) -> bool:

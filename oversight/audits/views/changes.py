@@ -245,7 +245,8 @@ def _answer_evidence(
     chapters: Sequence[VersionSummary] = (),
 ) -> HttpResponse:
     now, actor = timezone.now(), request.user.acting_as("change_evidence")
-    changes_told, made_by = evidence.changes_in(shown), f"{actor.department}　{actor.name}".strip()
+    changes_told = evidence.changes_in(shown)
+    made_by = f"{actor.department}　{actor.name}".strip()
     names = {(one.version._meta.label_lower, one.version.pk): one.name for one in chapters}
     made = Evidence(title, conditions, changes_told, links, registers.with_table_labels(faults), now, made_by, names)
     return download(evidence.packed(made), f"evidence-{timezone.localtime(now):%Y%m%d-%H%M}.zip", "application/zip")

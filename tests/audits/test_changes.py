@@ -90,7 +90,7 @@ def test_the_file_of_a_search_starts_no_formula(auditor):
     answer = auditor.get(LIST, {"reason": "=HYPERLINK", "export": "csv-utf8"})
     assert b'"=HYPERLINK' not in answer.content
     (row,) = read_table("a.csv", answer.content).rows
-    assert row.cells[7:] == ["名称：収納課 → 税務課", "=HYPERLINK(1)", "名称：収納課 → 税務課"]
+    assert row.cells[7:10] == ["名称：収納課 → 税務課", "=HYPERLINK(1)", "名称：収納課 → 税務課"]
 
 
 @pytest.mark.both_engines
@@ -144,7 +144,7 @@ def test_codes_are_named_on_the_page_and_stay_in_the_stored_values_and_the_file(
     assert (boxes["回の数え方"], boxes["開会の時刻"]) == ("第7期", "14時05分")
     assert ("回の数え方", "series", '"term:7"') in page.context["stored"][-1].values
     exported = auditor.get(LIST, {"register": "councils.meeting", "export": "csv-utf8"})
-    stored, _, named = read_table("a.csv", exported.content).rows[-1].cells[7:]
+    stored, _, named = read_table("a.csv", exported.content).rows[-1].cells[7:10]
     assert "回の数え方：空欄 → term:7" in stored
     assert named == stored.replace("term:7", "第7期")
 

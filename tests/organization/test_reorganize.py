@@ -11,10 +11,11 @@ from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization import reassignment
 from nerima_core.organization.errors import LastAdministrator, NamedTwice, NameTaken
-from nerima_core.organization.models import Assignment, Department, Role, Succession, User
+from nerima_core.organization.models import Assignment, Department, OrganizationChange, Role, Succession, User
 from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from nerima_core.organization.rules import NotPermitted
 from nerima_core.organization.services import add_department
+from nerima_core.organization.staff_moves.cancellations import cancel_change
 from registry.activities.models import ActivityVersion
 from registry.activities.services import register_activity
 from tests.file_register.factories import changed_file, file_draft, registered_file
@@ -361,3 +362,12 @@ def test_a_merger_with_two_heads_waits_until_the_head_is_chosen(tax, sign_in, in
         assert (Succession.objects.exists(), heads.as_of(ON).count()) == (True, 3)
     assert client.post(reverse("reorganize"), data | {"to:head:0": chosen.pk}).status_code == 303
     assert ([row.user for row in heads.as_of(ON)], heads.as_of(DAY_BEFORE).count()) == ([chosen], 3)
+
+
+def test_a_cancelled_merger_gives_the_other_head_the_role_back(tax):
+    other = DepartmentFactory(name="納税課", parent=tax.parent)
+    chosen, former = person(Role.HEAD, tax), person(Role.HEAD, other)
+    call([tax, other], [new(old=tax)], on=date(2099, 4, 1), choices={"head:0": chosen.pk})
+    assert former.assignments.as_of(date(2099, 4, 1)).count() == 0
+    cancel_change(OrganizationChange.objects.get(), actor=SYSTEM, reason="延期のため")
+    assert (former.assignments.get().department, former.assignments.get().valid_to) == (other, None)

@@ -5,10 +5,12 @@ from django.urls import include, path
 from councils import strike_outs
 from councils.agenda.views import agenda, meeting_choice, precedents
 from councils.amendments import views as amendments
+from councils.announcements.views import AnnounceMeetingView, WithdrawAnnouncementView
 from councils.follow_ups import views as follow_ups
 from councils.letters import views as letters
 from councils.meetings.views import attendance, meetings, preparation, results, running, stages, undos
 from councils.members.views import bodies, members
+from councils.members.views.successions import ReplaceMemberView
 from councils.minutes.views import importing, minutes, minutes_corrections, minutes_editor
 from councils.minutes.views.attending_officials import NameWardSideView
 from councils.minutes.views.publication import ConfirmPublicationView
@@ -30,6 +32,8 @@ urlpatterns = [
         path("meetings/<int:pk>/edit/", meetings.EditMeetingView.as_view(), name="edit_meeting"),
         path("meetings/<int:pk>/convene/", meetings.ConveneMeetingView.as_view(), name="convene_meeting"),
         path("meetings/<int:pk>/convocation.pdf", meetings.print_convocation, name="print_convocation"),
+        path("meetings/<int:pk>/announce/", AnnounceMeetingView.as_view(), name="announce_meeting"),
+        path("meetings/<int:pk>/announce/undo/", WithdrawAnnouncementView.as_view(), name="withdraw_announcement"),
         path("meetings/<int:pk>/open/", meetings.OpenMeetingView.as_view(), name="open_meeting"),
         path("meetings/<int:pk>/close/", meetings.CloseMeetingView.as_view(), name="close_meeting"),
         path("meetings/<int:pk>/cancel/", meetings.CancelMeetingView.as_view(), name="cancel_meeting"),
@@ -175,6 +179,7 @@ urlpatterns = [
         path("members/appoint/", members.AppointMembersView.as_view(), name="appoint_members"),
         path("members/<int:pk>/", members.view_member, name="view_member"),
         path("appointments/<int:pk>/edit/", members.EditAppointmentView.as_view(), name="edit_appointment"),
+        path("appointments/<int:pk>/replace/", ReplaceMemberView.as_view(), name="replace_member"),
         path("appointments/<int:pk>/office/", members.HoldOfficeView.as_view(), name="hold_office"),
         path("offices/<int:pk>/edit/", members.EditOfficeView.as_view(), name="edit_office"),
         path("offices/<int:pk>/remove/", members.RemoveOfficeView.as_view(), name="remove_office"),

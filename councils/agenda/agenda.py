@@ -6,6 +6,7 @@ from typing import Any
 from django.db.models import Exists, OuterRef
 
 from councils.models import AgendaBlock, AgendaItem, BlockKind, Meeting, MeetingPaper, Outcome, Presenter
+from councils.papers.consultation_letters import is_consultation_letter
 from nerima_core.common.wareki.eras import WIDE_DIGITS
 from registry.records.models import Paper
 
@@ -25,6 +26,11 @@ class Line:
         """What came of it; None before, and after it was taken back."""
         outcome = getattr(self.item, "outcome", None)
         return None if outcome is None or outcome.is_undone else outcome
+
+    @property
+    def has_own_paper(self) -> bool:
+        """Whether it has a paper besides its 諮問書, which only asks the question."""
+        return any(not paper.is_letter for paper in self.papers)
 
     @property
     def consultation_mark(self) -> str:
@@ -48,7 +54,8 @@ def read(meeting: Meeting) -> list[Part]:
     Three statements, whatever the length of the agenda.
     """
     papers: dict[int, list[MeetingPaper]] = {}
-    for paper in meeting.papers.filter(is_removed=False).order_by("position", "number", "branch"):
+    laid = meeting.papers.filter(is_removed=False).annotate(is_letter=is_consultation_letter())
+    for paper in laid.order_by("position", "number", "branch"):
         papers.setdefault(paper.item_id, []).append(paper)
     items: dict[int, list[AgendaItem]] = {}
     rows = meeting.items.filter(is_removed=False).select_related("consultation", "proposal", "outcome__vote")

@@ -132,6 +132,7 @@ class AddItemForm(ItemForm):
         label="条例改正",
         queryset=Amendment.objects.none(),
         required=False,
+        empty_label="選択しない",
         help_text="種類が「条例改正」の場合に選択します。",
     )
     incident = IncidentField(

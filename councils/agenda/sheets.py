@@ -11,7 +11,7 @@ from typing import Any
 from councils.agenda import agenda
 from councils.agenda.agenda import Line
 from councils.meetings.historical_data import as_held
-from councils.models import AgendaItem, Meeting
+from councils.models import AgendaItem, Meeting, MeetingStatus
 from councils.papers.sheets import number_of
 from nerima_core.common.wareki import format_date
 from nerima_core.common.wareki.eras import WIDE_DIGITS
@@ -20,6 +20,8 @@ from nerima_core.printing.sheets import Sheet
 CODE = "agenda"
 TEMPLATE = "councils/_sheet_agenda.html"
 INTERNAL_MARK = "（内部用）"
+CANCELLED_MARK = "（中止）"
+CANCELLED = "この会議は、中止しました。"
 
 
 def values(meeting: Meeting) -> Mapping[str, Any]:
@@ -52,6 +54,7 @@ def printed_values(meeting: Meeting, hidden: Iterable[AgendaItem] = ()) -> Mappi
         **found,
         "parts": parts_without(found["parts"], hidden),
         "is_closed": not held.is_public,
+        "is_cancelled": held.status == MeetingStatus.CANCELLED,
         "is_internal": any(item["is_closed"] or not held.is_public for item in named),
     }
 
@@ -73,10 +76,12 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
     day, starts = values.get("day", ""), values.get("starts", "")
     when = phrases["from"].format(day=day, starts=starts) if starts else day
     is_internal = values.get("is_internal", False)
-    title = layout["title"] + (INTERNAL_MARK if is_internal else "")
+    is_cancelled = values.get("is_cancelled", False)
+    title = layout["title"] + (CANCELLED_MARK if is_cancelled else "") + (INTERNAL_MARK if is_internal else "")
     return {
         "sheet": {"code": layout["code"], "title": title, "meeting": values.get("meeting", "")},
         "is_internal": is_internal,
+        "cancelled": CANCELLED if is_cancelled else "",
         "head": [(labels["when"], when), (labels["where"], values.get("place", ""))],
         "agenda_label": labels["agenda"],
         "parts": printed_parts(values.get("parts", ()), phrases, values.get("first_pages")),

@@ -17,9 +17,31 @@ def discrepancies(meeting: Meeting) -> list[str]:
         items := list(meeting.items.filter(is_removed=False, outcome__is_undone=True))
     ):
         found.append(f"{_named(items)}の結果が取り消されたままです。「当日」で、正しい結果を記録してください。")
+    return found + attendance_discrepancies(meeting) + minutes_discrepancies(meeting)
+
+
+def attendance_discrepancies(meeting: Meeting) -> list[str]:
+    """Return a message for the decisions without a quorum, and one for the votes that do not fit the attendance."""
+    found = []
     if items := without_quorum(meeting):
         found.append(quorum_words(items))
-    return found + minutes_discrepancies(meeting)
+    if items := _miscounted(meeting):
+        found.append(
+            f"{_named(items)}の採決の数が、現在の出欠と合いません。出欠を修正するか、結果を取り消して記録し直してください。"
+        )
+    return found
+
+
+def _miscounted(meeting: Meeting) -> list[AgendaItem]:
+    """Return the agenda items whose counted vote would be rejected if it were entered with the current attendance."""
+    outcomes = Outcome.objects.filter(item__meeting=meeting, is_undone=False, vote__present__isnull=False)
+    found = []
+    for outcome in outcomes.exclude(vote__in_favour=None, vote__against=None).select_related("item", "vote"):
+        vote = outcome.vote
+        counts = {members_present(meeting, vote.taken_at)} if vote.taken_at else counts_since(meeting, None)
+        if (vote.in_favour or 0) + (vote.against or 0) > max(counts) or vote.misses_unanimity(min(counts)):
+            found.append(outcome.item)
+    return found
 
 
 def minutes_discrepancies(meeting: Meeting) -> list[str]:

@@ -23,7 +23,7 @@ def build(identities: Collection[int]) -> Iterable[Document]:
 
 def present(user: User, identities: Collection[int], versions: Collection[int], day: date) -> Presented:
     """How hits are shown: the meeting with its day and state."""
-    rows = rules.permitted(Meeting.objects.filter(pk__in=identities), user, "view_meeting").select_related("body")
+    rows = Meeting.objects.with_notice_status().filter(pk__in=identities).select_related("body")
     found = {
         meeting.pk: Shown(
             title=str(meeting),
@@ -33,7 +33,7 @@ def present(user: User, identities: Collection[int], versions: Collection[int], 
             state=meeting.shown_state.code,
             state_words=meeting.shown_state.label,
         )
-        for meeting in rows
+        for meeting in rules.permitted(rows, user, "view_meeting")
     }
     return found, {}
 

@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from councils.agenda import sheets as agenda
 from councils.agenda.agenda import read
-from councils.models import AgendaItem, BlockKind, Convocation, Meeting
+from councils.models import AgendaItem, BlockKind, Convocation, Meeting, MeetingStatus
 from nerima_core.common.wareki import format_date
 from nerima_core.common.wareki.eras import WIDE_DIGITS
 from nerima_core.files import issued_pdfs
@@ -67,6 +67,7 @@ def notice_values(
         "starts": agenda.clock(meeting.starts_at),
         "place": meeting.place,
         "is_closed": not meeting.is_public,
+        "is_cancelled": meeting.status == MeetingStatus.CANCELLED,
         "reply_by": format_date(notice.reply_by, "weekday") if notice.reply_by else "",
         "text": "\n".join(filter(None, [replacement, notice.text])),
         "parts": agenda.values(meeting)["parts"],
@@ -128,6 +129,9 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
             "answers": phrases["written_answers"].splitlines(),
             "opinion": labels["opinion"],
         }
+    if values.get("is_cancelled"):
+        found |= {"lead": agenda.CANCELLED, "closed_meeting": "", "reply": None, "slip": None}
+        found["mark"] += agenda.CANCELLED_MARK
     return found
 
 

@@ -7,6 +7,7 @@ from dataclasses import replace
 from datetime import date
 from functools import cached_property
 
+from django.db.models import Q
 from django.urls import reverse
 
 from councils.agenda.agenda import Part
@@ -248,15 +249,18 @@ class MeetingSteps:
         return self._button("add_meeting_paper", labels.get(obstacle.action, "資料を確認"), obstacle.url)
 
     def all_present_label(self) -> str:
-        """Return the label of the button that marks everyone present, except those who replied absent or late."""
-        excepted = self.meeting.attendances.seated().filter(answer__in=[Answer.ABSENT, Answer.LATE]).count()
+        """Return the label of the button that marks everyone present, except those who are absent or late."""
+        is_excepted = Q(came=False) | Q(came=None, answer__in=[Answer.ABSENT, Answer.LATE])
+        excepted = self.meeting.attendances.seated().filter(is_excepted).count()
         return f"{excepted}人を除き出席" if excepted else "全員出席"
 
     def opening(self) -> Step:
         title, meeting = "開会・出欠の記録", self.meeting
         if meeting.is_written:
             return self._replies()
-        is_recorded = self.is_closed or meeting.attendances.filter(came__isnull=False).exists()
+        entries = set() if self.is_closed else set(meeting.attendances.seated().values_list("came", flat=True))
+        # Absences that were entered beforehand say nothing of the other members.
+        is_recorded = self.is_closed or True in entries or entries == {False}
         if self.has_opened and is_recorded:
             return Step(title, done=True, note=f"開会時の出席{members_present(meeting, None)}人")
         if self.has_opened:

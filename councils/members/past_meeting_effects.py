@@ -6,7 +6,7 @@ from datetime import date
 from functools import cached_property
 from typing import Any
 
-from django.db.models import Model
+from django.db.models import Model, Q
 
 from councils.meetings.quorum import needed_of
 from councils.models import Appointment, Attendance, Body, BodyRule, Meeting, MeetingStatus, Member, Term
@@ -24,6 +24,23 @@ def effects_on_closed_meetings(stored: Model | None, row: Model) -> list[str]:
     `stored` is the row before the edit.
     """
     return ClosedMeetings().changes_by([row]) or on_referring_rows(stored, row)
+
+
+def joined_rosters(seat: Appointment, stored: Appointment | None = None) -> list[str]:
+    """Describe the finished meetings on whose date `seat` would newly be held, although they did not call its member.
+
+    `stored` is the seat before an edit.
+    """
+    meetings = Meeting.objects.filter(
+        body=seat.member.body_id,
+        status=MeetingStatus.CLOSED,
+        held_on__range=(seat.first_day or date.min, seat.last_day or date.max),
+    ).exclude(attendances__appointment=seat)
+    if seat.term_id:
+        meetings = meetings.filter(Q(term=seat.term_id) | Q(term=None))
+    if stored is not None:
+        meetings = meetings.exclude(held_on__range=(stored.first_day or date.min, stored.last_day or date.max))
+    return [f"{meeting}の開催日の名簿（{format_date(meeting.held_on)}）" for meeting in meetings[:_NAMED]]
 
 
 class ClosedMeetings:

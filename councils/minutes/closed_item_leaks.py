@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from django.db.models import Exists, OuterRef
 
 from councils.minutes.ordering import agenda_lines, ordered_utterances
-from councils.models import AgendaItem, Method, Minutes, MinutesStatus, Outcome
+from councils.models import AgendaItem, Meeting, Method, Minutes, MinutesStatus, Outcome
 from councils.models.minutes import HEADINGS
 from nerima_core.common.text import name_key
 from nerima_core.history.errors import DomainError
@@ -31,7 +31,7 @@ def leaks_in(minutes: Minutes) -> list[str]:
     closed = _closed_items()
     if not closed:
         return []
-    found = [f"{title}（非公開の議題名）" for title in _titles_in(_public_texts(minutes), closed, minutes)]
+    found = [f"{title}（非公開の議題名）" for title in titles_in(_public_texts(minutes), closed, minutes.meeting)]
     if any(item.meeting_id == minutes.meeting_id for item in closed):
         found += _shared_results(minutes)
     return found
@@ -56,7 +56,7 @@ def require_no_closed_title(minutes: Minutes, note: str) -> None:
     A title that the item's own public title contains is allowed. If the item is not on this meeting's agenda, so is a
     title that is very short or that a public item also has.
     """
-    if note and (titles := _titles_in([note], _closed_items(), minutes)):
+    if note and (titles := closed_titles_in([note], minutes.meeting)):
         raise DomainError(
             f"訂正の説明に、非公開の議題名「{titles[0]}」があります。説明は公開されるため、議題名を除いてください。"
         )
@@ -74,13 +74,19 @@ def _closed_items() -> list[AgendaItem]:
     return list(closed.annotate(has_open_namesake=Exists(heard_openly)).order_by("pk"))
 
 
-def _titles_in(texts: Iterable[str], closed: Iterable[AgendaItem], minutes: Minutes) -> list[str]:
+def closed_titles_in(texts: Iterable[str], meeting: Meeting) -> list[str]:
+    """Return the titles of any meeting's closed items that occur in `texts`, which are about `meeting`."""
+    return titles_in(texts, _closed_items(), meeting)
+
+
+def titles_in(texts: Iterable[str], closed: Iterable[AgendaItem], meeting: Meeting) -> list[str]:
+    """Return the titles of the `closed` items that occur in `texts`, which are about `meeting`."""
     texts = list(texts)
     text = "\n".join(map(_letters, texts))
     sentences = re.split("[。\n]", "\n".join(texts))
     found = []
     for item in closed:
-        is_on_agenda = item.meeting_id == minutes.meeting_id and not item.is_removed
+        is_on_agenda = item.meeting_id == meeting.pk and not item.is_removed
         title = _letters(item.title)
         stem = title.removesuffix(_ENDING)
         words = stem if len(stem) >= _DISTINCTIVE_LENGTH else title
@@ -89,20 +95,20 @@ def _titles_in(texts: Iterable[str], closed: Iterable[AgendaItem], minutes: Minu
         # The secretariat may have made the real title public on purpose.
         if words in _letters(item.public_title):
             continue
-        if words in text or (is_on_agenda and _has_shortened_title(sentences, item.title, minutes)):
+        if words in text or (is_on_agenda and _has_shortened_title(sentences, item.title, meeting)):
             found.append(item.title)
     return list(dict.fromkeys(found))
 
 
-def _has_shortened_title(sentences: Iterable[str], title: str, minutes: Minutes) -> bool:
+def _has_shortened_title(sentences: Iterable[str], title: str, meeting: Meeting) -> bool:
     """Return whether one sentence has many of a closed title's terms. Terms of the public titles do not count."""
     terms = _terms(title)
     runs = {start: terms[start : start + _SHORTEST_TERM] for start in range(len(terms) - _SHORTEST_TERM + 1)}
     suspects = [sentence for sentence in map(_terms, sentences) if _covers_enough(runs, sentence)]
     if not suspects:
         return False
-    items = minutes.meeting.items.filter(is_removed=False)
-    titles = [str(minutes.meeting), *(item.title if item.is_public else item.public_title for item in items)]
+    items = meeting.items.filter(is_removed=False)
+    titles = [str(meeting), *(item.title if item.is_public else item.public_title for item in items)]
     public = "\n".join(map(_terms, titles))
     secret = {start: run for start, run in runs.items() if run not in public}
     return any(_covers_enough(secret, sentence) for sentence in suspects)

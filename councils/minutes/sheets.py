@@ -15,13 +15,14 @@ from councils.minutes.changes import live_headings
 from councils.minutes.drafting import ABSENT
 from councils.minutes.ordering import ordered_utterances
 from councils.models import AgendaItem, Minutes, Utterance
-from councils.models.minutes import HEADINGS
+from councils.models.minutes import HEADINGS, LineKind
 from nerima_core.common.wareki import format_date
 from nerima_core.files import issued_pdfs
 from nerima_core.printing.sheets import Sheet, register
 
 CODE = "minutes"
 DRAFT_MARK = "（案）"
+_ITEM_NUMBERS = re.compile(r".*?（\d+）(?:【諮問第\d+号】)?")  # how an item's heading begins: 「報告（２）」
 _ATTENDEE = re.compile(r"[^、]{1,30}、?|、")  # a longer text is no name, and has to fit the line
 
 
@@ -128,6 +129,10 @@ def said_without(utterances: Iterable[Utterance], hidden: Mapping[int, str]) -> 
         elif begins:
             subject = f"「{hidden[begins]}」は" if hidden[begins] else "議題１件を"
             words = f"{subject}、非公開で審議しました。"
+            if one.kind == LineKind.HEADING and (numbers := _ITEM_NUMBERS.match(one.text)):
+                heading = numbers[0] + (hidden[begins] or "非公開の議題")
+                found.append({"speaker": "", "paragraphs": [heading], "kind": one.kind, "begins": begins})
+                begins = None
             found.append({"speaker": "非公開", "paragraphs": [words], "begins": begins})
     return found
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from itertools import takewhile
 
 from councils.agenda.agenda import Line
-from councils.minutes.absentees import speakers_of
+from councils.minutes.absentees import is_absent_member, speakers_of
 from councils.minutes.importing.agenda import item_named
 from councils.minutes.importing.datatypes import ImportIssue, ParsedAgendaItem, ParsedUtterance
 from councils.minutes.importing.line_roles import LineRole
@@ -44,11 +44,13 @@ class Transcript:
     """The result of parsing a transcript.
 
     `notes` has a sentence for each thing changed or omitted. `missing` lists the expected headings that the text lacks.
+    `warnings` has a sentence for each absent member who is named as a speaker.
     """
 
     speeches: list[Speech] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
     missing: list[str] = field(default_factory=list)
+    warnings: list[str] = field(default_factory=list)
 
 
 def read_transcript(text: str, meeting: Meeting, lines: Sequence[Line]) -> Transcript:
@@ -81,12 +83,20 @@ def read_transcript(text: str, meeting: Meeting, lines: Sequence[Line]) -> Trans
     found.missing = [item.title for item in items if item not in titles.values()]
     if closing_line == math.inf:
         found.missing.append("閉会")
+    labels = dict.fromkeys(turn.speaker for turn in said if speakers.names_a_member(turn.speaker))
+    absent = {
+        label: f"「{label}」は、出席者にありません。発言者か出欠を確認してください。"
+        for label in labels
+        if is_absent_member(label, meeting)
+    }
+    found.warnings = list(absent.values())
     for one in said:
         speaker = one.speaker
         if speakers.names_a_member(speaker):
             speaker = renamed[one.speaker] = role[0] if (role := re.search(MEMBER_ROLES, speaker)) else "委員"
         item = lines[one.under.place].item if one.under and one.line < closing_line else None
-        found.speeches.append(Speech(speaker, one.text, item, _remark(one, doubts)))
+        remark = absent.get(one.speaker, "") + _remark(one, doubts)
+        found.speeches.append(Speech(speaker, one.text, item, remark[:_MAX_REMARK]))
     if any(speech.item for speech in found.speeches):
         for speech in takewhile(lambda speech: speech.item is None, found.speeches):
             speech.opens = True
@@ -124,4 +134,4 @@ def _remark(said: ParsedUtterance, doubts: Sequence[ImportIssue]) -> str:
         for doubt in doubts
         if said.line <= doubt.line <= said.last_line
     ]
-    return "".join(f"「{words[:30]}」{question}" for words, question in questions if question)[:_MAX_REMARK]
+    return "".join(f"「{words[:30]}」{question}" for words, question in questions if question)

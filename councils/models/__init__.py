@@ -2,6 +2,7 @@
 
 from councils.models.agenda import AgendaBlock, AgendaItem, BlockKind, Consultation, Subject
 from councils.models.amendments import Amendment, AmendmentStage, ComparedProvision
+from councils.models.announcements import Announcement
 from councils.models.bodies import Body, BodyKind, BodyRule, Quorum, Restart, Term
 from councils.models.categories import Category, MemberCategory
 from councils.models.follow_ups import FollowUp, FollowUpKind, FollowUpStatus
@@ -30,6 +31,7 @@ __all__ = [
     "AgendaItem",
     "Amendment",
     "AmendmentStage",
+    "Announcement",
     "Answer",
     "Appointment",
     "Attendance",

@@ -1,10 +1,11 @@
 """会議: one sitting of a body, who was asked, who was there from when to when, and who took the chair."""
 
+from functools import cached_property
 from typing import Self
 
 from django.core.exceptions import ValidationError
 from django.db import models
-from django.db.models import F, Q
+from django.db.models import F, OuterRef, Q, Subquery
 
 from councils.models.bodies import Body, Term
 from councils.models.members import Appointment, Member, Office
@@ -12,6 +13,7 @@ from nerima_core.common import fiscal_year
 from nerima_core.common.detail_urls import HasPage
 from nerima_core.common.municipality import localize_lazy
 from nerima_core.common.validators import long_text, reason_text
+from nerima_core.dispatches.models import Dispatch, Status
 from nerima_core.files.models import StoredFile
 from nerima_core.history.locking import CountedSaves
 from nerima_core.history.models import TrackedModel, TrackedQuerySet
@@ -28,6 +30,7 @@ class MeetingStatus(models.TextChoices):
     CANCELLED = "cancelled", "中止"
 
 
+NOTICE_KIND = "convocation"  # the kind of a 開催通知 among the outgoing documents
 WRITTEN = "書面開催"  # stands for the place of such a meeting, in every list and on every paper
 
 # How pages show a state.
@@ -50,6 +53,11 @@ class MeetingQuerySet(TrackedQuerySet):
     def standing(self) -> Self:
         """中止されていない会議."""
         return self.exclude(status=MeetingStatus.CANCELLED)
+
+    def with_notice_status(self) -> Self:
+        """Annotate `notice_status`, which saves `shown_state` a query for each meeting."""
+        notices = Dispatch.objects.of(NOTICE_KIND, OuterRef("pk")).exclude(status__in=[Status.DRAFT, Status.DROPPED])
+        return self.annotate(notice_status=Subquery(notices.values("status")[:1]))
 
 
 class Meeting(CountedSaves, TrackedModel, HasPage):
@@ -125,9 +133,17 @@ class Meeting(CountedSaves, TrackedModel, HasPage):
     def __str__(self) -> str:
         return f"{self.numbering}{self.body.short_name}"
 
+    @cached_property
+    def notice_status(self) -> str | None:
+        """The status of the 開催通知 that was issued last, or None if there is none."""
+        return Meeting.objects.with_notice_status().values_list("notice_status", flat=True).get(pk=self.pk)
+
     @property
     def shown_state(self) -> ShownState:
-        """The state as pages show it."""
+        """The state as pages show it. The members are convened only once their notice is sent."""
+        if self.status == MeetingStatus.CONVENED and self.notice_status not in (Status.SENT, None):
+            label = "通知取消し" if self.notice_status == Status.CANCELLED else "通知未送付"
+            return ShownState(_LOOKS[MeetingStatus.PREPARING], label)
         label = "流会" if self.lacked_quorum else self.get_status_display()
         return ShownState(_LOOKS[MeetingStatus(self.status)], label)
 

@@ -135,6 +135,10 @@ class Vote(OfMeeting, TrackedModel):
     def __str__(self) -> str:
         return f"{self.get_method_display()}"
 
+    def misses_unanimity(self, present: int) -> bool:
+        """Return whether it is called unanimous although more members than the chair did not vote in favour."""
+        return self.extent == Extent.UNANIMOUS and self.in_favour is not None and self.in_favour < present - 1
+
 
 class Outcome(OfMeeting, TrackedModel):
     """結果: what came of one item at one meeting; a wrong one is corrected with a reason."""

@@ -8,6 +8,7 @@ from django.core.exceptions import ValidationError
 
 from councils.agenda.matters import unreplaced
 from councils.models import AgendaItem, CouncilLetter, Distribution, LetterKind
+from councils.papers.consultation_letters import is_consultation_letter
 from councils.papers.packet_digest import is_outdated
 from councils.papers.readiness import UNDER_WAY
 from councils.papers.services import add_paper
@@ -22,7 +23,7 @@ from nerima_core.organization import rules
 
 def attach_incident_report(item: AgendaItem, *, actor: Actor) -> None:
     """Add the incident's latest issued council report as the agenda item's paper, if the item has no paper yet."""
-    if item.incident_id is None or item.papers.filter(is_removed=False).exists():
+    if item.incident_id is None or item.papers.filter(~is_consultation_letter(), is_removed=False).exists():
         return
     reports = Statement.objects.issued().filter(incident=item.incident_id, kind=StatementKind.COUNCIL_REPORT)
     report = unreplaced(reports).order_by("pk").last()

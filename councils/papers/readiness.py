@@ -125,7 +125,7 @@ def without_paper(parts: Sequence[Part]) -> Iterator[Blocker]:
         if proposal is not None and proposal.awaits_paper:
             words = f"依頼した資料が提出されていません（{format_date(proposal.paper_due_on)}まで）：{item.title}"
             yield Blocker(words, proposal.get_absolute_url())
-        elif line.papers or item.goes_without_paper:
+        elif line.has_own_paper or item.goes_without_paper:
             continue
         elif item.has_unnumbered_paper:
             words = f"案件の資料に資料番号がありません：{item.title}"

@@ -30,6 +30,7 @@ def state_conflict_response(request: HttpRequest, refusal: rules.NotPermitted) -
         "heading": localize(rules.RULES[refusal.action].label),
         "noun": case._meta.verbose_name,
         "state": state,
+        "way_out": rules.RULES[refusal.action].ways_out.get(getattr(case, "status", ""), ""),
         "row": linked,
         "row_noun": linked._meta.verbose_name,
         "typed": typed_in(request.POST),

@@ -15,6 +15,7 @@ from councils.minutes import editions
 from councils.minutes import sheets as sheet
 from councils.models import CorrectionStatus, Minutes, MinutesCorrection
 from nerima_core.printing import document_info, output, pdf, pdf_cache, sheets
+from nerima_privacy.public import meetings
 from nerima_privacy.public.entries import Event, Ref
 from nerima_privacy.public.framing import EXPORTED, for_everybody, inline_pdf, listed, show, today
 
@@ -48,13 +49,15 @@ def minutes_list(request: HttpRequest) -> HttpResponse:
     if not EXPORTED.get():
         opinions = opinions[:NEWEST_OPINIONS]
     page = listed(request, published_minutes())
+    known = today()
     context = {
         "current": "minutes",
         "page": page,
         "rows": editions.as_published(page.rows),
         "opinions": opinions,
+        "meetings": meetings.upcoming(known),
     }
-    return show(request, "minutes_list", today(), context)
+    return show(request, "minutes_list", known, context)
 
 
 @for_everybody

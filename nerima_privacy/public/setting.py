@@ -7,7 +7,7 @@ from django.db.models import Exists
 
 from councils.letters.queries import published as published_opinions
 from councils.minutes import editions
-from councils.models import OpinionPublication
+from councils.models import Announcement, OpinionPublication
 from disclosures.letters.defaults import counter_hours
 from incidents.models import PublicationPolicy
 from nerima_core.common import municipality
@@ -36,6 +36,7 @@ class Setting:
     is_export: bool = False  # the pages are being written as files, so no server will answer a query
     custom_fields: tuple[CustomField, ...] = ()  # only the public ones
     has_opinions: bool = False  # only saves a query: `published_opinions` says which can be read
+    has_announcements: bool = False  # only saves a query
 
     def custom_fields_of(self, register: str) -> list[CustomField]:
         """A field of activities is public only while their register is."""
@@ -83,6 +84,7 @@ def read(today: date) -> Setting:
     custom = CustomField.objects.filter(is_public=True)
     wards = Ward.objects.annotate(publishes_incidents=criteria, has_assessments=rounds, has_custom=Exists(custom))
     wards = wards.annotate(has_opinions=Exists(OpinionPublication.objects.filter(withheld_reason="")))
+    wards = wards.annotate(has_announcements=Exists(Announcement.objects.online()))
     ward = wards.first() or Ward()
     municipality.remember(ward.facts if ward.pk else municipality.Municipality())
     policy = PublicPolicy.objects.as_of(today).first()
@@ -96,6 +98,7 @@ def read(today: date) -> Setting:
         publishes_reports=(policy or ward).publishes_reports,
         has_assessments=getattr(ward, "has_assessments", False),
         has_opinions=getattr(ward, "has_opinions", False),
+        has_announcements=getattr(ward, "has_announcements", False),
         public_url=ward.public_url,
         accessibility_url=ward.accessibility_url,
         contact_url=ward.contact_url,

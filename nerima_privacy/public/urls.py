@@ -3,7 +3,17 @@
 from django.urls import path, register_converter
 from django.urls.converters import StringConverter
 
-from nerima_privacy.public import annual, assessments, councils, opinions, pictures, request_guide, views, yearly
+from nerima_privacy.public import (
+    annual,
+    assessments,
+    councils,
+    meetings,
+    opinions,
+    pictures,
+    request_guide,
+    views,
+    yearly,
+)
 from nerima_privacy.public.registers import KINDS, REGISTERS
 
 
@@ -32,6 +42,7 @@ urlpatterns = [
     path("council/", councils.minutes_list, name="public_minutes_list"),
     path("council/<uuid:key>/", councils.minutes, name="public_minutes"),
     path("council/<uuid:key>.pdf", councils.minutes_pdf, name="public_minutes_pdf"),
+    path("council/meetings/<uuid:key>/", meetings.page, name="public_meeting"),
     path("council/opinions/<uuid:key>/", opinions.page, name="public_opinion"),
     path("council/opinions/<uuid:key>.pdf", opinions.pdf, name="public_opinion_pdf"),
     path("incident-tables/<int:year>/", yearly.incident_year, name="public_incident_year"),

@@ -7,7 +7,7 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.urls import reverse
 
 from nerima_core.common.paging import PER_PAGE, page_of
-from nerima_privacy.public import feeds, incidents, listing, news, open_data, papers, searching
+from nerima_privacy.public import feeds, incidents, listing, meetings, news, open_data, papers, searching
 from nerima_privacy.public.annual import issued_reports
 from nerima_privacy.public.entries import Page
 from nerima_privacy.public.framing import answer_csv, answer_json, for_everybody, inline_pdf, listed, show, today
@@ -26,6 +26,7 @@ def front(request: HttpRequest) -> HttpResponse:
     context = {
         "counted": sizes(known),
         "news": news.lines(known, NEW_ON_FRONT),
+        "meetings": meetings.upcoming(known),
         "tables": issued_tables(),
         "reports": issued_reports(known).defer("printed"),
     }

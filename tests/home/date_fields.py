@@ -93,6 +93,7 @@ PAST = {
     "complaints.ComplaintNote": "noted_on",
     "complaints.ComplaintReferral": "answered_on",
     "councils.Amendment": "enacted_on filed_on",
+    "councils.Announcement": "announced_on",
     "councils.Attendance": "replied_on",
     "councils.Consultation": "given_on",
     "councils.CouncilLetter": "confirmed_on issued_on paper_day",

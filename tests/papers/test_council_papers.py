@@ -5,10 +5,11 @@ from datetime import date, time
 import pytest
 
 from councils.agenda.services.agenda import add_block, add_item, give_number
+from councils.announcements.contents import items_of, public_texts
 from councils.minutes import sheets as minutes_sheet
 from councils.minutes.services.minutes import begin_minutes, publish_minutes, send_minutes, settle_minutes
 from councils.minutes.services.utterances import add_utterance
-from councils.models import BlockKind, Convocation, CorrectionStatus, MinutesCorrection, Subject
+from councils.models import Announcement, BlockKind, Convocation, CorrectionStatus, MinutesCorrection, Subject
 from councils.papers.services import add_paper
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.printing import sheets
@@ -61,6 +62,13 @@ def with_minutes(rows):
 
 def minutes_page(rows):
     return public_page("public_minutes", rows["meeting"].token)
+
+
+def announcement_page(rows):
+    meeting = rows["meeting"]
+    announcement = Announcement.objects.first() or Announcement(meeting=meeting, announced_on=HELD_ON, body_name="見本")
+    stored(announcement, checked_texts=public_texts(meeting, items_of(meeting)))
+    return public_page("public_meeting", meeting.token)
 
 
 def public_minutes_sheet(rows):
@@ -173,6 +181,20 @@ VARIANTS = [
         sheet_of("convocation", "meeting"),
         WRITTEN_NOTICE,
         with_values("meeting", replies_due_on=date(2024, 5, 28), starts_at=None),
+    ),
+    Variant(
+        "announcement",
+        "page:public_meeting",
+        announcement_page,
+        {
+            "meeting": MEETING.but(
+                left_out={"the announcement stores its name": "body"},
+                steers={"it makes the meeting a written one": "replies_due_on"},
+            ),
+            "item": ITEM.but(
+                left_out={"the 次第 has it": "presenter consultation"}, steers={"it gives the item's kind": "block"}
+            ),
+        },
     ),
     Variant("meeting paper", "layout:meeting-paper", sheet_of("meeting-paper", "paper"), {"paper": PAPER}),
     Variant(

@@ -15,6 +15,7 @@ from django.db import models
 from django.urls import resolve, reverse
 from django.utils import timezone
 
+from councils.announcements.services import announce_meeting
 from councils.letters.services.publication import withhold_opinion
 from councils.meetings.services.meetings import EDITABLE, edit_meeting
 from councils.minutes.services import minutes as minutes_services
@@ -37,7 +38,8 @@ from registry.file_register.services.publishing import correct_file_entry
 from tests.assessments import factories as works
 from tests.client import Client
 from tests.councils import letters as council_letters
-from tests.councils.sittings import sitting
+from tests.councils.factories import meeting_of
+from tests.councils.sittings import sitting, told
 from tests.ending import end_transaction
 from tests.file_register.factories import changed_file, published, registered_file
 from tests.home.dashboards import groups, tasks
@@ -60,6 +62,10 @@ def show_round(row):
     return show_assessment(row, is_shown=True, opinions_to="窓口", actor=SYSTEM)
 
 
+def announce(w):
+    announce_meeting(w.meeting, on=timezone.localdate(), actor=SYSTEM)
+
+
 def everything_published():
     ward_with_criteria()
     public_policy(publishes_reports=True)
@@ -68,6 +74,9 @@ def everything_published():
     w.entry = published(registered_file(w.department))
     w.minutes = minutes_services.publish_minutes(settled(sitting(members=1)), actor=SYSTEM)
     w.opinion = council_letters.published(council_letters.opinion_draft(sitting(members=1)))
+    w.meeting = meeting_of(w.minutes.meeting.term, held_on=timezone.localdate() + timedelta(days=20))
+    w.item = told(w.meeting)
+    announce(w)
     table_issued(YEAR)
     w.report = issued(YEAR)
     w.round = show_round(works.heard(works.with_sheet(works.started(works.work(w.department, persons=350_000)))))
@@ -76,6 +85,11 @@ def everything_published():
 
 
 _rows, w = shared(everything_published)
+
+
+def announce_another_item(w):
+    told(w.meeting, "追加の報告")
+    announce(w)
 
 
 def move_meeting(w):
@@ -118,6 +132,12 @@ KINDS = {
     ),
     "minutes": Kind(
         lambda w: reverse("public_minutes", args=[w.minutes.meeting.token]), move_meeting, correct_the_minutes
+    ),
+    "announcement": Kind(
+        lambda w: reverse("public_meeting", args=[w.meeting.token]),
+        lambda w: w.item.store_as(SYSTEM, action="edit_agenda_item", presenter="収納課"),
+        announce_another_item,
+        has_task=False,
     ),
     "opinion": Kind(
         lambda w: reverse("public_opinion", args=[w.opinion.publication.key]),

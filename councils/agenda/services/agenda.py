@@ -25,6 +25,7 @@ from councils.agenda.presenters import (
 )
 from councils.agenda.services.presenters import store_presenters
 from councils.agenda.titles import agenda_title
+from councils.announcements.services import withhold_closed_title
 from councils.letters.services.meeting_papers import sync_letter_paper
 from councils.meetings.locks import locked_meeting
 from councils.models import (
@@ -194,10 +195,14 @@ def edit_agenda_item(
         store_presenters(item, presenters, actor=actor, action="edit_agenda_item")
         item.presenter = printed_names(presenters)
     item.is_oral = is_oral
+    was_public = item.is_public
     item.is_public = is_public
     item.closed_ground = "" if is_public else closed_ground
     item.public_title = public_title
-    return item.store_as(actor, action="edit_agenda_item")
+    item.store_as(actor, action="edit_agenda_item")
+    if was_public and not is_public:
+        withhold_closed_title(item, actor=actor)
+    return item
 
 
 @transaction.atomic

@@ -1,9 +1,10 @@
 """Adds the consultation letter (諮問書) in force to the papers of each meeting that is still to hear it."""
 
-from django.db.models import Q, QuerySet
+from django.db.models import QuerySet
 
 from councils.letters.letter_texts import issued_consultation_letter
-from councils.models import AgendaItem, CouncilLetter, LetterKind, MeetingPaper
+from councils.models import AgendaItem, MeetingPaper
+from councils.papers.consultation_letters import is_consultation_letter
 from councils.papers.readiness import UNDER_WAY
 from councils.papers.services import add_paper, remove_paper
 from nerima_core.files.services import content_of
@@ -12,8 +13,7 @@ from nerima_core.history.write_context import Actor
 
 def letter_papers(item: AgendaItem) -> QuerySet[MeetingPaper]:
     """Return the agenda item's meeting papers that are consultation letters (諮問書), in force or not."""
-    letters = CouncilLetter.objects.filter(Q(consultation=item.consultation_id), kind=LetterKind.CONSULTATION)
-    return item.papers.filter(file__digest__in=letters.values("file__digest"))
+    return item.papers.filter(is_consultation_letter())
 
 
 def sync_letter_paper(item: AgendaItem, *, actor: Actor) -> None:

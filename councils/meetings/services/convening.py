@@ -12,6 +12,7 @@ from councils.keeping import CONVOCATION
 from councils.meetings.locks import locked_meeting
 from councils.meetings.sheets import CODE, notice_values
 from councils.models import Body, Convocation, Meeting, MeetingStatus
+from councils.models.meetings import NOTICE_KIND
 from nerima_core.common import fiscal_year
 from nerima_core.dispatches.models import IN_FORCE, Dispatch
 from nerima_core.dispatches.services import issuance
@@ -24,7 +25,7 @@ from nerima_core.printing import output, sheets
 from nerima_core.printing.errors import NoLayout
 from nerima_core.printing.prose.placeholders import is_unfilled
 
-PAPER_KIND = "convocation"
+PAPER_KIND = NOTICE_KIND
 
 
 class TooLateToReply(DomainError):

@@ -16,6 +16,7 @@ from councils.agenda.lawful import OnlyReported, unlawful_items
 from councils.agenda.numbering import next_consultation_number, next_meeting_number, rule_of, series_of, term_on
 from councils.agenda.services.agenda import remove_agenda_item
 from councils.agenda.sheets import clock
+from councils.announcements.services import announce_new_place
 from councils.meetings import discrepancies, notifications
 from councils.meetings.locks import locked_meeting
 from councils.meetings.quorum import clock_of, counts_since, members_present, quorum_needed
@@ -88,6 +89,7 @@ def edit_meeting(meeting: Meeting, *, values: Mapping[str, Any], lock: int, acto
         meeting.number = next_meeting_number(meeting.body, meeting.series)
     require_all_within(meeting)
     save_meeting(meeting, actor, "edit_meeting")
+    announce_new_place(meeting, actor=actor)
     if has_moved:
         _renumber_consultations(meeting, actor)
     update_headings(meeting, headings, actor=actor, action="edit_meeting")

@@ -351,7 +351,7 @@ def _require_sense(vote: Vote) -> None:
         raise DomainError("採決なしのときは、賛成・反対の数を入力できません。数えた場合は「挙手」を選択してください。")
     if favour is None:
         return
-    if vote.extent == Extent.UNANIMOUS and vote.present is not None and favour < vote.present - 1:
+    if vote.present is not None and vote.misses_unanimity(vote.present):
         raise DomainError(
             f"出席{vote.present}名のうち賛成{favour}名は、全員一致ではありません（議長を除いて数えます）。{_RECOUNT}"
         )

@@ -67,7 +67,7 @@ class MeetingListView(ListView):
     template_name = "councils/meeting_list.html"
     title = "審議会の会議"
     caption = "会議の一覧。新しい順。"
-    queryset = Meeting.objects.select_related("body", "minutes")
+    queryset = Meeting.objects.with_notice_status().select_related("body", "minutes")
     ordering = ["-held_on", "-pk"]
     only = [
         "series", "number", "held_on", "place", "status", "lacked_quorum", "body__name", "body__short_name",

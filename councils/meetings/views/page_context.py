@@ -6,6 +6,7 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from councils.agenda import agenda
+from councils.announcements.contents import announcement_of
 from councils.meetings import steps
 from councils.meetings.discrepancies import discrepancies
 from councils.meetings.forms.papers import DistributionDayForm, default_sending_day
@@ -22,7 +23,8 @@ from nerima_core.web.steps import Step
 
 _ACTIONS = [
     *steps.ACTIONS, "cancel_meeting", "abandon_meeting", "undo_opening", "reopen_meeting", "undo_cancellation",
-    "strike_out_meeting", "call_members", "record_all_present", "take_chair", "run_meeting",
+    "strike_out_meeting", "call_members", "record_all_present", "take_chair", "run_meeting", "announce_meeting",
+    "withdraw_announcement",
 ]  # fmt: skip
 
 # Template context for the roster, or a written meeting's replies, when that panel is open above the tab.
@@ -53,6 +55,7 @@ class MeetingPage:
         return {
             **meeting_frame(self.meeting, self.user, self.view),
             "may": self.may,
+            "announcement": announcement_of(self.meeting),
             "hidden_items": self.hidden,
             "reads_closed": confidentiality.reads_all(self.user),
             "all_present_label": self.steps.all_present_label,

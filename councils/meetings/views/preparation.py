@@ -14,6 +14,7 @@ from councils.agenda.forms import PointForm
 from councils.agenda.numbering import rule_of
 from councils.agenda.ordering import Order
 from councils.agenda.services.agenda import StaleAgenda
+from councils.announcements.contents import announcement_of, public_texts
 from councils.meetings.agenda_rows import agenda_rows
 from councils.meetings.errors import NoBodyRule
 from councils.meetings.letter_status import LetterCell, letter_cells
@@ -92,6 +93,7 @@ def preparation_page(
         **page.context(),
         **waiting,
         **_attendance(meeting),
+        **_announcement(page),
         **_orders(page.parts, chosen),
         "parts": agenda_rows(page.parts, papers, letters, flagged_by_paper(papers, request.user)),
         "offers_first": not (page.lines or roster or waiting["chosen"]),
@@ -136,15 +138,24 @@ def _waiting(meeting: Meeting, lines: Sequence[WaitingMatter], chosen_key: str) 
 
 
 def _packet_remark(page: MeetingPage, letters: Iterable[LetterCell]) -> str:
-    if page.hidden or page.steps.packet is not None or page.steps.has_opened:
+    if page.hidden or page.steps.has_opened:
         return ""
-    remark = ""
-    if unissued := sum(cell.letter is None or cell.letter.is_draft for cell in letters):
-        remark += f"諮問書{unissued}件は、発出後に加わります。"
+    unissued = sum(cell.letter is None or cell.letter.is_draft for cell in letters)
+    if page.steps.packet is not None:
+        return f"諮問書{unissued}件は、未発出のため入っていません。発出後に、再作成してください。" if unissued else ""
+    remark = f"諮問書{unissued}件は、発出後に加わります。" if unissued else ""
     reports = [line for line in page.lines if not (line.item.needs_paper or line.item.goes_without_paper)]
     if oral := sum(not line.papers for line in reports):
         remark += f"資料のない報告が{oral}件あります。"
     return remark
+
+
+def _announcement(page: MeetingPage) -> dict[str, bool]:
+    may_announce = "announce_meeting" in page.may and page.today <= page.meeting.held_on
+    announcement = announcement_of(page.meeting)
+    texts = set(public_texts(page.meeting, [line.item for line in page.lines]))
+    is_behind = announcement is not None and not texts.issubset(announcement.checked_texts)
+    return {"may_announce": may_announce, "has_unannounced_texts": may_announce and is_behind}
 
 
 def _attendance(meeting: Meeting) -> dict[str, object]:

@@ -167,7 +167,9 @@ def day_page(request: HttpRequest, meeting: Meeting, *, roster: Roster | None = 
     is_unrecorded = all(row.came is None for row in roll) and not meeting.is_written
     fewest = present if _is_on(meeting) else min(counts_since(meeting, None))
     # Where no quorum is laid down, results can be recorded without any roster.
-    needs_attendance = "close_meeting" in may and is_unrecorded and bool(roll or needed) and not settle.is_bound
+    only_absences = {row.came for row in roll} == {None, False}
+    is_incomplete = only_absences or (is_unrecorded and bool(roll or needed))
+    needs_attendance = "close_meeting" in may and is_incomplete and not settle.is_bound
     may_settle = "record_outcome" in may and bool(settle.lines)
     context: dict[str, Any] = {
         **page.context(),

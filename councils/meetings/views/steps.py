@@ -13,7 +13,7 @@ from councils.models import Meeting
 from nerima_core.organization import rules
 from nerima_core.web.service_views import ActionView, ServiceFormView, ServiceView
 
-_MEETINGS = Meeting.objects.select_related("body", "term")
+_MEETINGS = Meeting.objects.with_notice_status().select_related("body", "term", "announcement")
 
 
 def find_meeting(request: HttpRequest, action: str, pk: int) -> Meeting:

@@ -74,11 +74,14 @@ class AppointAllForm(ProjectForm):
         label="審議体", queryset=Body.objects.all(), required=False, empty_label="選択してください"
     )
     term = forms.ModelChoiceField(label="期", queryset=Term.objects.none(), required=False, empty_label="期なし")
-    starts_on = date_field("委嘱の日", required=False, help_text="空欄の場合は、期の開始日とします。")
+    starts_on = date_field(
+        "委嘱の日", required=False, help_text="任期の途中からの場合に入力します。空欄の場合は、期の開始日とします。"
+    )
     ends_on = date_field("解嘱の日", required=False, help_text="空欄の場合は、期の終了日とします。")
+    confirmed = ConfirmingForm.base_fields[CONFIRMED]
     optional_notes = {"body": "期を選択しないときは必須", "term": "期のある審議体では必須"}
 
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, is_addition: bool = False, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields["body"].initial = usual_body()
         self.fields["term"].queryset = Term.objects.select_related("body").order_by("body", "-number")
@@ -90,7 +93,7 @@ class AppointAllForm(ProjectForm):
         ]
         help_text = "名簿の順に入力します。委嘱の日が他と異なる委員は、登録後に委員のページで修正します。"
         self.fields["seats"] = RowsFormField(label="委員", required=True, columns=columns, help_text=help_text)
-        self.fields["seats"].widget = SeatsWidget(columns, blank_rows=20)
+        self.fields["seats"].widget = SeatsWidget(columns, blank_rows=3 if is_addition else 20)
 
     def clean(self) -> dict[str, Any]:
         """A seat without a term and without a last day would stay on the roster of every later term."""

@@ -1,6 +1,7 @@
 """委員と役職: a member, the seat in a term, and who is 会長 or 副会長 from when to when."""
 
 from collections.abc import Iterable, Mapping, Sequence
+from copy import copy
 from datetime import date
 from typing import Any
 
@@ -9,7 +10,7 @@ from django.db import transaction
 from django.db.models import Max
 
 from councils.meetings.services.attendance import extend_rolls
-from councils.members.past_meeting_effects import ClosedMeetings
+from councils.members.past_meeting_effects import ClosedMeetings, joined_rosters
 from councils.models import Appointment, Body, Member, OfficeHolding, Term
 from councils.models.members import NAME, overlap
 from nerima_core.common.wareki import format_date
@@ -65,6 +66,7 @@ def appoint(
     ends_on: date | None = None,
     source_note: str = "",
     office: str = "",
+    position: int | None = None,
 ) -> Appointment:
     """委嘱: the member of the body by that name, or a new one, sits in `term`; without a term, `body` says where.
 
@@ -82,8 +84,10 @@ def appoint(
     if member is None:
         member = Member(body=body, source_note=source_note, **name)
         member.store_as(actor, action="appoint_member")
-    last = Appointment.objects.filter(term=term, member__body=body).aggregate(last=Max("position"))["last"]
-    row.store_as(actor, action="appoint_member", member=member, position=0 if last is None else last + 1)
+    if position is None:
+        last = Appointment.objects.filter(term=term, member__body=body).aggregate(last=Max("position"))["last"]
+        position = 0 if last is None else last + 1
+    row.store_as(actor, action="appoint_member", member=member, position=position)
     if office:
         hold_office(row, office=office, actor=actor)
     extend_rolls(row, actor)
@@ -92,11 +96,12 @@ def appoint(
 
 @transaction.atomic
 def appoint_members(
-    term: Term | None, *, seats: Iterable[Mapping[str, str]], actor: Actor, **shared: Any
+    term: Term | None, *, seats: Iterable[Mapping[str, str]], actor: Actor, confirmed: str = "", **shared: Any
 ) -> list[Appointment]:
     """名簿の委嘱: everybody of `seats` (arguments of `appoint`) in this order, or nobody.
 
-    `shared` are the arguments that all have in common. Raises ValidationError with every row that cannot stand.
+    `shared` are the arguments that all have in common. Raises ValidationError with every row that cannot stand,
+    and Unconfirmed if the seats reach back to a closed meeting.
     """
     appointed, faults = [], []
     for number, seat in enumerate(seats, start=1):
@@ -108,6 +113,8 @@ def appoint_members(
             faults.append(f"{number}行目：{refusal}")
     if faults:
         raise ValidationError(faults)
+    if appointed:  # all have the same days
+        require_confirmed(joined_rosters(appointed[0]), confirmed)
     return appointed
 
 
@@ -135,11 +142,12 @@ def edit_appointment(
     Raises StaleEdit, SameSurname, CameOutside, Unconfirmed, ValidationError.
     """
     rules.require_action(actor, "edit_appointment")
-    appointment = _locked(appointment)
+    appointment = locked_seat(appointment)
     member = appointment.member
     if member_lock != member.lock:
         raise StaleEdit(appointment)
     appointment.check_lock(lock)
+    before = copy(appointment)
     appointment.category, appointment.starts_on, appointment.ends_on = category, starts_on, ends_on
     stored = {field: getattr(member, field) for field in NAME}
     name = {"surname": surname or member.surname, "given_name": given_name, "distinction": distinction}
@@ -156,7 +164,8 @@ def edit_appointment(
     appointment.full_clean()
     came = appointment.attendances.filter(came=True).values_list("meeting__held_on", flat=True)
     require_seat_on(appointment, came)
-    require_confirmed(ClosedMeetings().changes_by([appointment, member]), confirmed)
+    effects = ClosedMeetings().changes_by([appointment, member]) + joined_rosters(appointment, before)
+    require_confirmed(effects, confirmed)
     if is_renamed:
         member.check_lock(member_lock)
         member.store_as(actor, action="edit_appointment")
@@ -180,7 +189,7 @@ def hold_office(
     Raises ValidationError (days in the wrong order or outside the seat, somebody else holds the office then).
     """
     rules.require_action(actor, "hold_office")
-    appointment = _locked(appointment)
+    appointment = locked_seat(appointment)
     row = OfficeHolding(appointment=appointment, office=office, starts_on=starts_on, ends_on=ends_on)
     return row.store_as(actor, action="hold_office")
 
@@ -210,14 +219,14 @@ def lock_members(body: int) -> None:
     Body.objects.select_for_update(no_key=True).get(pk=body)
 
 
-def _locked(appointment: Appointment) -> Appointment:
+def locked_seat(appointment: Appointment) -> Appointment:
     """The seat as it stands, with the members of its body locked."""
     lock_members(appointment.member.body_id)
     return Appointment.objects.select_related("member", "term").get(pk=appointment.pk)
 
 
 def _standing(holding: OfficeHolding) -> OfficeHolding:
-    appointment = _locked(holding.appointment)
+    appointment = locked_seat(holding.appointment)
     row = OfficeHolding.objects.get(pk=holding.pk)
     row.appointment = appointment
     return row

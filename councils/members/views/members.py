@@ -1,6 +1,7 @@
 """委員のページ: who sits in the bodies on a day, in which office, and one member over all terms."""
 
 from datetime import date, timedelta
+from functools import cached_property
 from typing import Any
 
 from django.db.models import F, Prefetch, Value
@@ -35,7 +36,14 @@ from nerima_core.web.service_views import ActionView, ServiceView
 UNKNOWN = "不明"
 SECTION = "view_member"
 _OFFICES = OfficeHolding.objects.filter(is_removed=False).select_related("appointment__member", "appointment__term")
-_ACTIONS = ["edit_appointment", "hold_office", "edit_office", "remove_office", "strike_out_appointment"]
+_ACTIONS = [
+    "edit_appointment",
+    "replace_member",
+    "hold_office",
+    "edit_office",
+    "remove_office",
+    "strike_out_appointment",
+]
 
 
 def offices(row: Appointment) -> str:
@@ -155,15 +163,40 @@ class AppointMembersView(RosterFormView):
     form_class = AppointAllForm
     service = services.appoint_members
     template_name = "councils/appoint_members.html"
-    heading = "名簿による委嘱"
     submit_label = "名簿に追加"
-    explanation = "委員が未登録の期には、前の期の名簿が入ります。退任する委員は氏名を空欄にし、役職を選択してください。"
+    form_takes = {"is_addition": "is_addition"}
+
+    @cached_property
+    def term(self) -> Term | None:
+        """The term in `?term=`, else the newest without members, else the usual body's current or last one."""
+        if key := parse_pk(self.request.GET.get("term", "")):
+            return Term.objects.filter(pk=key).first()
+        if empty := Term.objects.filter(appointments=None).order_by("pk").last():
+            return empty
+        terms = list(Term.objects.filter(body=usual_body()).order_by("-number"))
+        return next((term for term in terms if term.holds(self.today)), terms[0] if terms else None)
+
+    @cached_property
+    def is_addition(self) -> bool:
+        """Whether members are added to a roster that has some already."""
+        seats = self.term.appointments if self.term else Appointment.objects.filter(member__body=usual_body())
+        return seats.exists()
+
+    @property
+    def heading(self) -> str:
+        return "委員の登録" if self.is_addition else "名簿による委嘱"
+
+    def get_explanation(self) -> str:
+        if self.is_addition:
+            return "現在の名簿に、委員を追加します。退任する委員の後任は、その委員のページの「交代」で登録します。"
+        return "委員が未登録の期には、前の期の名簿が入ります。退任する委員は氏名を空欄にし、役職を選択してください。"
 
     def get_initial(self) -> dict[str, Any]:
-        """`?term=`, else the newest without members, with those who sat at the end of the term before it."""
-        key, empty = parse_pk(self.request.GET.get("term", "")), Term.objects.filter(appointments=None)
-        if (term := (empty.filter(pk=key) if key else empty).order_by("pk").last()) is None:
+        """Choose the term. One without members gets those who sat at the end of the term before it."""
+        if (term := self.term) is None:
             return {}
+        if self.is_addition:
+            return {"body": term.body_id, "term": term.pk}
         last = term.body.terms.filter(number__lt=term.number, appointments__isnull=False).last()
         day = (last and last.ends_on) or term.starts_on or self.today
         seats = last.appointments.as_of(day) if last else Appointment.objects.none()

@@ -256,6 +256,7 @@ class MinutesEditorForm(SpeakerFieldsForm):
             self.add_error(name, "発言がありません。「（会長）開会します。」のように入力するか、空欄にしてください。")
         self.pasted.speeches += read.speeches
         self.pasted.notes += read.notes
+        self.pasted.warnings += read.warnings
         return read
 
     def _read_under(self, section: Section, check: SpeakerCheck) -> None:

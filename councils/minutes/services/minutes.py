@@ -7,6 +7,7 @@ from django.db import IntegrityError, transaction
 from django.utils import timezone
 
 from councils.meetings import notifications
+from councils.meetings.discrepancies import attendance_discrepancies
 from councils.meetings.locks import locked_minutes
 from councils.meetings.services.attendance import name_ward_side
 from councils.minutes import editions
@@ -104,6 +105,7 @@ def settle_minutes(
     if minutes.meeting.status not in (MeetingStatus.OPEN, MeetingStatus.CLOSED):
         raise DomainError("開会していない会議の会議要録は、確定できません。開会した後に確定してください。")
     require_unchanged(minutes_changes(minutes))
+    _require_fitting_votes(minutes)
     redraft_headings(minutes, actor)
     if (marks := marks_left(minutes)) and not reason:
         words = "、".join(f"「{mark}」" for mark in marks)
@@ -144,6 +146,7 @@ def publish(
     """For a service that has locked them. Minutes that were public before keep their first day."""
     if refusal := publication_refusal(minutes.meeting):
         raise refusal
+    _require_fitting_votes(minutes)
     today = timezone.localdate()
     given = {"particulars": particulars, "options": {"note": note}, "action": action}
     with issuance.issue(PAPER_KIND, minutes, on=today, actor=actor, **given):
@@ -192,6 +195,16 @@ def take_down(minutes: Minutes, reason: str, action: str, actor: Actor) -> Minut
     notifications.answer_review(minutes, "公開停止となり、差し戻されました。", actor)
     notifications.notify_departments(minutes.meeting, "の会議要録は、公開停止となりました。", actor)
     return minutes.store_as(actor, action=action, reason=reason, status=MinutesStatus.DRAFT)
+
+
+def vote_discrepancies(minutes: Minutes) -> list[str]:
+    """Return where the results contradict the attendance. Imported minutes keep what their source says."""
+    return [] if minutes.imported_from_id else attendance_discrepancies(minutes.meeting)
+
+
+def _require_fitting_votes(minutes: Minutes) -> None:
+    if found := vote_discrepancies(minutes):
+        raise DomainError("".join(found))
 
 
 def publication_refusal(meeting: Meeting) -> DomainError | None:

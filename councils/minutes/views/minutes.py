@@ -161,18 +161,19 @@ class SettleMinutesView(MinutesFormView):
             request_paper_approval(self.request, services.PAPER_KIND, result)
         return response
 
-    def get_explanation(self) -> str:
-        """Open marks need a reason to stay."""
-        marks = services.marks_left(self.object)
-        about = f"未確認の箇所があります：{'、'.join(marks)}　" if marks else ""
+    def page_context(self, form: Any) -> dict[str, Any]:
+        cautions = services.vote_discrepancies(self.object)
+        if marks := services.marks_left(self.object):
+            cautions.append(f"未確認の箇所があります：{'、'.join(marks)}")
         if absent := absentees(self.object, ordered_utterances(self.object)):
-            about += f"出席者にない発言者があります：{'、'.join(absent)}　"
+            cautions.append(f"出席者にない発言者があります：{'、'.join(absent)}")
         if count := services.beside_closed(self.object):
-            about += f"非公開の議題の後に、議題が未選択の発言が{count}件あります。"
-            about += "確定して公開すると、誰でも閲覧できます。"
+            cautions.append(
+                f"非公開の議題の後に、議題が未選択の発言が{count}件あります。確定して公開すると、誰でも閲覧できます。"
+            )
         if services.lacks_ward_side(self.object):
-            about += localize("区側の出席者が未入力です。記載しない場合は、空欄のまま確定します。")
-        return about.strip()
+            cautions.append(localize("区側の出席者が未入力です。記載しない場合は、空欄のまま確定します。"))
+        return super().page_context(form) | {"cautions": cautions}
 
 
 class PublishMinutesView(ActionView):

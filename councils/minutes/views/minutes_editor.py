@@ -95,14 +95,14 @@ def _report(request: SignedInRequest, form: MinutesEditorForm, added: list[Utter
     """Add flash messages about pasted utterances and newly absent speakers, and return whether any is a warning."""
     if added:
         messages.success(request, f"発言を{len(added)}件追加しました。{''.join(dict.fromkeys(form.pasted.notes))}")
-    doubts = list(dict.fromkeys(form.strayed))
+    doubts = list(dict.fromkeys([*form.strayed, *form.pasted.warnings]))
     if count := sum(bool(row.remark) for row in added):
         doubts.append(f"発言者や区切りの確認が必要な発言が{count}件あります。各発言の注記を確認してください。")
     absent = absentees(form.minutes, ordered_utterances(form.minutes))
     if new := [f"「{label}」" for label in absent if label not in form.absent]:
         doubts.append(f"{''.join(new)}は、出席者にありません。発言者か出席者を確認してください。")
-    if doubts:
-        messages.warning(request, "".join(doubts))
+    for doubt in doubts:
+        messages.warning(request, doubt)
     return bool(doubts)
 
 

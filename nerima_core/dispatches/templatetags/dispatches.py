@@ -54,17 +54,17 @@ def stage_chips(stage: str, mark: str = "", is_short: bool = False) -> SafeStrin
 
 
 @register.inclusion_tag("dispatches/_panel.html", takes_context=True)
-def dispatch_panel(context: Any, code: str, row: Any) -> dict[str, Any]:
+def dispatch_panel(context: Any, code: str, row: Any, only_draft: bool = False) -> dict[str, Any]:
     """Render a panel with a document's approval and sending, and the available actions.
 
     Usage: `{% dispatch_panel "letter" letter %}`. A draft without an approval state is listed only if it is a
-    correction.
+    correction. `only_draft` leaves out an earlier issue, whose approval does not cover the text on the page.
     """
     kind, user = kinds.get(code), context["user"]
     if not rules.may(user, "view_dispatch"):
         return {}
     rows = Dispatch.objects.of(code, kind.key_of(row)).exclude(status=Status.DROPPED).select_related("key")
-    newest = list(rows[:2])
+    newest = list((rows.filter(status=Status.DRAFT) if only_draft else rows)[:2])
     draft = next((one for one in newest if one.status == Status.DRAFT), None)
     standing = ApprovalState(kind, row, draft, Mode.NONE, draft.options) if draft else None
     shown: list[Any] = [one for one in newest if one.approval or one.replaces_id or one.status != Status.DRAFT]

@@ -1,5 +1,7 @@
 """権限表の中身（審議会）: the secretariat and the office keep the meetings; all staff may read them."""
 
+from dataclasses import replace
+
 from nerima_core.organization.permissions import irreversible_actions
 from nerima_core.organization.permissions.grants import EDITS, READS, STAFF, Grant, Rule, Scope, own, ward
 from nerima_core.organization.permissions.irreversible_actions import Cause
@@ -37,6 +39,8 @@ MEETINGS = {
         final=Cause.ISSUED.because("発出した通知は保管されます。誤りは、再発出で改めます。"),
     ),
     "print_convocation": Rule("開催通知の印刷", _READ),
+    "announce_meeting": Rule("開催案内の掲載", keepers(*BEFORE), reverse="withdraw_announcement"),
+    "withdraw_announcement": Rule("開催案内の掲載停止", keepers(), needs_reason=True, reverse="announce_meeting"),
     "open_meeting": Rule("開会", keepers(*BEFORE), reverse="undo_opening"),
     "close_meeting": Rule("閉会", keepers(OPEN), reverse="reopen_meeting"),
     "cancel_meeting": Rule("会議の中止", keepers(*BEFORE), needs_reason=True, reverse="undo_cancellation"),
@@ -71,6 +75,12 @@ MEMBERS = {
         "委嘱の取消し", keepers(), needs_reason=True, reverse="appoint_member", caution=irreversible_actions.REMOVED
     ),
     "edit_appointment": Rule("委嘱の編集", keepers(), only=EDITS),
+    "replace_member": Rule(
+        "委員の交代",
+        keepers(),
+        reverse="strike_out_appointment",
+        caution="誤りは、後任の委嘱を取り消し、前任の解嘱の日を編集して改めます。",
+    ),
     "view_member": Rule("委員の閲覧", _READ),
     "hold_office": Rule("役職の就任", keepers(), only=EDITS),
     "edit_office": Rule("役職の編集", keepers(), only=EDITS),
@@ -299,12 +309,18 @@ AMENDMENTS = {
     "file_amendment": Rule("条例改正の届出", keepers("enacted"), only=EDITS),
 }
 
+_WAYS_TO_THE_AGENDA = {
+    CLOSED: "議題や資料を変更するには、会議のページの「その他の操作」で「閉会の取消し」を行ってください。"
+    "会議要録を公開している場合は、先に会議要録のページで「公開を停止」を行います。"
+    "開催案内を掲載している場合は、「開催案内の掲載を停止」で、公表ページから除けます。",
+    CANCELLED: "開催する場合は、先に会議のページの「その他の操作」で「中止の取消し」を行ってください。",
+}
+
 COUNCILS: dict[str, Rule] = {
     **MEETINGS,
     **MEMBERS,
     **ATTENDANCE,
-    **AGENDA,
-    **MEETING_PAPERS,
+    **{action: replace(rule, ways_out=_WAYS_TO_THE_AGENDA) for action, rule in (AGENDA | MEETING_PAPERS).items()},
     **RUNNING,
     **MINUTES,
     **LETTERS,

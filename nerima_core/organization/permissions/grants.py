@@ -64,6 +64,7 @@ class Rule:
     only     it changes no state
 
     `caution` is what its page says of a reverse that does not bring everything back.
+    `ways_out` maps a state that forbids the action to the advice that the refusal gives.
     """
 
     label: str
@@ -73,6 +74,7 @@ class Rule:
     final: str = ""
     only: Only | None = None
     caution: str = ""
+    ways_out: Mapping[str, str] = field(default_factory=dict)
 
     @property
     def cause(self) -> Cause | None:

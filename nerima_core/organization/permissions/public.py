@@ -20,6 +20,7 @@ SITE = {
 PUBLISHING = frozenset({
     "publish_file_entry", "publish_migrated_files", "correct_file_entry", "remove_file_entry",
     "publish_minutes", "republish_minutes", "unpublish_minutes", "publish_opinion",
+    "announce_meeting", "withdraw_announcement",
     "publish_incident", "publish_batch", "publish_yearly_table", "post_release",
     "publish_reports", "publish_errata", "withdraw_errata", "show_assessment",
 })  # fmt: skip
@@ -54,6 +55,7 @@ PUBLISHED = frozenset(
         "public_minutes_list",
         "public_minutes",
         "public_minutes_pdf",
+        "public_meeting",
         "public_opinion",
         "public_opinion_pdf",
         "public_incident_year",

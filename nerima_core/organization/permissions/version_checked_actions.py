@@ -42,6 +42,7 @@ VERSION_CHECKED_PARTS: dict[str, tuple[str, ...]] = {
     **dict.fromkeys(["confirm_provision", "object_to_provision", "confirm_data_categories"], ()),
     "approve_renewal": ("records.RenewalLine.batch", "records.RenewalSheetLine.batch"),
     "convene_meeting": _MEETING,
+    "announce_meeting": _MEETING[:2],
     **dict.fromkeys(["consult_on_point", "edit_party_agent"], ()),
     "distribute_papers": (*_MEETING[:2], "councils.MeetingPaper.meeting"),
     "settle_minutes": (*_MINUTES, *_MEETING[:2], "councils.Outcome.item", "councils.Attendance.meeting"),

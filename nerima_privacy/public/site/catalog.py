@@ -21,7 +21,7 @@ from disclosures.cases.sheets.request_form import REQUEST_FORM
 from nerima_core.common import municipality
 from nerima_core.history.result_cache import ResultCache
 from nerima_core.printing.models import SheetLayout
-from nerima_privacy.public import activities, assessments, incidents, opinions, papers, request_guide
+from nerima_privacy.public import activities, assessments, incidents, meetings, opinions, papers, request_guide
 from nerima_privacy.public.annual import issued_reports
 from nerima_privacy.public.councils import published_minutes
 from nerima_privacy.public.models import SynonymList
@@ -104,6 +104,13 @@ def _minutes(setting: Setting) -> Iterator[Item]:
         )
 
 
+def _meetings(setting: Setting) -> Iterator[Item]:
+    if not setting.has_announcements:
+        return
+    for url, contents in meetings.announced():
+        yield Item(url, meetings.LABEL, contents.title, facts=asdict(contents), is_urgent=True)
+
+
 def _opinions(setting: Setting) -> Iterator[Item]:
     for opinion in published_opinions():
         title = opinions.title_of(opinion)
@@ -168,6 +175,7 @@ Source = Callable[[Setting], Iterable[Item]]
 PUBLICATIONS: list[Source] = [
     *(partial(_entries, register) for register in REGISTERS.values()),
     _minutes,
+    _meetings,
     _opinions,
     _reports,
     _incident_tables,

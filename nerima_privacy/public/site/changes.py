@@ -38,8 +38,8 @@ class Change(NamedTuple):
     def is_urgent(self) -> bool:
         """Whether the site must be updated at once for this change.
 
-        That is so for a removal, a change that deletes text, and an urgent page: an incident, the assessments or an
-        entry with withheld items.
+        That is so for a removal, a change that deletes text, and an urgent page: an incident, the assessments, a
+        meeting's announcement or an entry with withheld items.
         """
         return self.kind == PageChangeKind.REMOVED or self.loses_words or self.page.is_urgent
 

@@ -6,6 +6,7 @@ from councils.agenda import matters
 from councils.agenda.services import agenda, carry_overs, consultation_points
 from councils.agenda.services.matters import bring_matter
 from councils.agenda.services.register_changes import report_register_changes
+from councils.announcements.services import announce_meeting, withdraw_announcement
 from councils.follow_ups import services as follow_ups
 from councils.meetings.services import attendance, meeting_undos, meetings, outcomes
 from councils.minutes.services import minutes, minutes_corrections, utterances
@@ -164,6 +165,13 @@ MEETINGS = [
         next_meeting,
         lambda w: carry_overs.add_carried_items(w.next_meeting, actor=w.secretary)[0],
         remove_item,
+    ),
+    Pair(
+        "announce_meeting",
+        with_agenda,
+        lambda w: announce_meeting(w.meeting, on=DAY, actor=w.secretary),
+        lambda w: withdraw_announcement(w.meeting, reason=REASON, actor=w.secretary),
+        stays={"Announcement gained *": "a withdrawn announcement stays on record"},
     ),
     Pair(
         "cancel_meeting",

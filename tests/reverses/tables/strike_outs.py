@@ -7,6 +7,7 @@ from councils.agenda.services import agenda
 from councils.amendments import services as amendments
 from councils.follow_ups import services as follow_ups
 from councils.members.services import bodies, members
+from councils.members.services.successions import replace_member
 from councils.minutes.services.importing import import_minutes
 from nerima_core.administration.layouts import services as layouts
 from nerima_core.organization.strike_outs import strike_out
@@ -77,6 +78,11 @@ def undo_adoptions(w):
         layouts.undo_adoption(layout, reason=REASON, actor=w.office, on=DAY)
 
 
+@start(council)
+def seated(w):
+    w.seat = members.appoint(w.term, surname="前任", actor=w.secretary)
+
+
 PAIRS = [
     Pair(
         "create_body",
@@ -99,6 +105,13 @@ PAIRS = [
         lambda w: members.appoint(w.term, surname="見本", actor=w.secretary),
         strike(strike_outs.APPOINTMENT),
         stays_again=parts("Appointment"),
+    ),
+    Pair(
+        "replace_member",
+        seated,
+        lambda w: replace_member(w.seat, surname="後任", starts_on=DAY, lock=w.seat.lock, actor=w.secretary),
+        strike(strike_outs.APPOINTMENT),
+        stays={"Appointment.ends_on: *": "the predecessor's last day is corrected by an edit, as the page says"},
     ),
     Pair(
         "appoint_members",

@@ -5,6 +5,7 @@ from datetime import date
 from django.utils import timezone
 
 from councils.agenda.services.agenda import add_block, add_item, give_number
+from councils.announcements.services import announce_meeting
 from councils.follow_ups.services import answer_followup, create_followup, drop_followup
 from councils.meetings.services.attendance import call_members
 from councils.meetings.services.meetings import cancel_meeting
@@ -54,6 +55,7 @@ def council():
     first, second = (add_item(asked, title=f"諮問する件{place}", actor=SYSTEM) for place in (1, 2))
     give_number(first, number=8, actor=SYSTEM)
     scheduled = carry_on(accepted(department=Department.objects.get(name="収納課")), "scheduled")
+    announce_meeting(meeting, on=meeting.held_on, actor=SYSTEM)
     of_the_meeting = [
         "view_meeting",
         "run_meeting",
@@ -64,6 +66,8 @@ def council():
         "distribute_papers",
         "edit_meeting",
         "convene_meeting",
+        "announce_meeting",
+        "withdraw_announcement",
         "cancel_meeting",
         "meeting_attendance",
         "take_chair",
@@ -79,7 +83,8 @@ def council():
         Page("create_body", "shingikai"),
         Page("edit_member_categories", "shingikai"),
         Page("begin_term", "shingikai"),
-        *[Page(name, "shingikai", [seat.pk]) for name in ("edit_appointment", "hold_office")],
+        *[Page(name, "shingikai", [seat.pk]) for name in ("edit_appointment", "replace_member", "hold_office")],
+        Page("public_meeting", "", [meeting.token]),
         Page("view_member", "shingikai", [seat.member_id]),
         Page("edit_office", "shingikai", [chair.pk]),
         *[Page(name, "shingikai", [meeting.pk]) for name in of_the_meeting],

@@ -5,6 +5,7 @@ EVENT_BUTTONS = {
     ("accept_incident", "受付"): "",
     ("accept_plan_change", "受理"): "LinkageVersion.linked_on",
     ("accept_proposal", "受理"): "",
+    ("announce_meeting", "公表サイトに掲載"): "Announcement.announced_on",
     ("answer_duties", "この判定で確定"): "DutyAnswer.answered_on",
     ("answer_ending", "終了する"): "",
     ("approve_access_change", "承認：*"): "",

@@ -116,8 +116,8 @@ def test_a_vote_and_a_condition_shared_with_a_closed_item_are_pointed_out_and_it
     assert marks_left(minutes) == [f"{first}の採決・条件（非公開の議題と共通）"]
     minutes = settle_minutes(send_minutes(minutes, actor=SYSTEM), reason="支障がないため", actor=SYSTEM)
     said = [row["paragraphs"] for row in public_values(publish_minutes(minutes, actor=SYSTEM))["said"]]
-    assert said[-3][1:] == ["採決：挙手、賛成多数、賛成４名、反対２名", "条件：年1回報告すること。"]
-    assert said[-2] == ["議題１件を、非公開で審議しました。"]
+    assert said[-4][1:] == ["採決：挙手、賛成多数、賛成４名、反対２名", "条件：年1回報告すること。"]
+    assert said[-3:-1] == [["諮問（１）【諮問第２号】非公開の議題"], ["議題１件を、非公開で審議しました。"]]
     assert "諮問第１号と一括" in minutes.utterances.get(item=second, kind="result").text
 
 

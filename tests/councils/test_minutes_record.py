@@ -337,7 +337,7 @@ def test_speech_is_never_sorted_round_a_closed_item_by_a_guess(client, meeting):
     assert not minutes.has_speech
     write(client, minutes, transcript="\n".join([*titled, "閉会", CLOSE]))
     public = lines(sheets.public_values(publish_minutes(settled(minutes), actor=SYSTEM)))
-    assert [speaker for speaker, _ in public] == ["", "情報公開課長", "非公開", "会長"]
+    assert [speaker for speaker, _ in public] == ["", "情報公開課長", "", "非公開", "会長"]
     assert public[-1] == ("会長", "以上で閉会します。")
 
 

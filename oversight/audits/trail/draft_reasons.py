@@ -30,7 +30,7 @@ def reasons_by_sequence(rows: Sequence[IndexedChange]) -> dict[int, str]:
         is_edit = row.register in _VERSIONS and KIND_BY_ACTION.get(row.action) is ActionKind.DRAFTING
         if is_edit and row.reason == row.action_label:
             edits[row.register].append(row)
-    found = {}
+    found: dict[int, str] = {}
     for register, its_rows in edits.items():
         for batch in batched(its_rows, _KEYS_AT_ONCE):
             reasons = _reasons(register, {row.record for row in batch})

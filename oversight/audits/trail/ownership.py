@@ -78,8 +78,8 @@ def activity_numbers(rows: Sequence[IndexedChange]) -> dict[tuple[str, int], str
                 written = route.history.objects.filter(**{f"{route.key}__in": batch}).order_by()
                 for record, activity in written.values_list(route.key, route.lookup).distinct():
                     owners[register, record].add(activity)
-    numbers = dict(Activity.objects.values_list("pk", "number")) if owners else {}
-    return {key: "、".join(sorted(numbers[pk] for pk in found if numbers.get(pk))) for key, found in owners.items()}
+    numbers = {pk: number for pk, number in Activity.objects.values_list("pk", "number") if number} if owners else {}
+    return {key: "、".join(sorted(numbers[pk] for pk in found if pk in numbers)) for key, found in owners.items()}
 
 
 def _owned_by(owner: type[Model], keys: Collection[int]) -> Q:
@@ -141,5 +141,5 @@ def _lookups_upward(model: type[Model], owner: type[Model], visited: tuple[type[
             yield from (f"{back}__{path}" for path in _lookups_upward(child, owner, (*visited, model, parent)))
 
 
-def _is_parent(model: Any) -> bool:
+def _is_parent(model: object) -> bool:
     return hasattr(model, "history") and model not in (User, Department)

@@ -195,7 +195,9 @@ class ExplanationFormBase(StepForm):
         for name in self._parts:
             widget = self.fields[name].widget
             if isinstance(widget, forms.Textarea):
-                lines = sum(1 + len(line) // _LETTERS_IN_A_ROW for line in self._typed(name).splitlines())
+                # A bound field would cache its initial value, which a subclass may still change.
+                text = self.data.get(self.add_prefix(name), self.initial[name])
+                lines = sum(1 + len(line) // _LETTERS_IN_A_ROW for line in text.splitlines())
                 widget.attrs["rows"] = max(2, lines)
 
     def add_warning_checkboxes(self) -> None:

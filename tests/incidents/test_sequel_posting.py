@@ -72,7 +72,6 @@ def test_only_the_public_page_is_owed_the_recovery_and_the_sequel_goes_on_it(off
     _, refused = issue_sequel(officer, {}, 422)
     assert list(refused.context["form"].errors) == ["posts"]
     issue_sequel(officer, {"posts": "True"})
-    submit(DeskUser(officer).client, "decide_publication", first.incident, reason="回収が完了したため")
     assert public_page().rindex(RECOVERED) < public_page().index("一部を回収")
     assert owed() == []
     assert texts(first) == printed
@@ -87,16 +86,17 @@ def test_a_correction_of_the_page_keeps_the_first_release_under_its_posted_seque
     retold(Incident.objects.get(), "20名分")
     sequel, _ = issue_sequel(officer, {"posts": posts})
     assert "全て回収しました" in texts(sequel)["state"]
-    client = DeskUser(officer).client
-    url = reverse("decide_publication", args=[sequel.incident_id])
-    assert ("先に続報を掲載" in client.get(url).text) == (stay == 0)
-    assert client.post(url, boxes(client, url) | {"reason": "再集計のため"}).status_code == 303
+    assert ("public" in owed()) == (posts == "False")  # posting the sequel corrects the page
+    if posts == "False":
+        client = DeskUser(officer).client
+        url = reverse("decide_publication", args=[sequel.incident_id])
+        assert "先に続報を掲載" in client.get(url).text
+        assert client.post(url, boxes(client, url) | {"reason": "再集計のため"}).status_code == 303
     assert ReleasePosting.objects.filter(is_removed=False).count() == stay
 
 
 def test_a_posted_release_that_alone_reads_otherwise_is_a_task_until_it_is_replaced_or_taken_down(officer):
     issue_sequel(officer, {"posts": "True"})
-    submit(DeskUser(officer).client, "decide_publication", Incident.objects.get(), reason="回収が完了したため")
     confirmed(Incident.objects.get(), summary=SUMMARY, title="別の件名")
     assert owed() == ["press", "posting"]
     sequel, _ = issue_sequel(officer, {"posts": "False"})

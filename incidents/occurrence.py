@@ -75,6 +75,10 @@ def is_after(day: PartialDate, today: date) -> bool:
     return last.start is not None and last.start > today
 
 
+def not_yet_message(day: PartialDate, today: date) -> str:
+    return f"{day.text}は、本日（{format_date(today)}）より後です。"
+
+
 def contains_date(outer: PartialDate, inner: PartialDate) -> bool:
     """Return whether the date `inner` equals `outer` or falls within it, like a day within a month."""
     if outer.start is None or outer.end is None or inner.start is None or inner.end is None:

@@ -3,7 +3,7 @@
 from django.urls import path
 
 from incidents.case_page import views as desk
-from incidents.cases.views import case, closing, dates, log, measures, relations
+from incidents.cases.views import case, closing, dates, log, measures, relations, subcontracts
 from incidents.duties.views import added_items, duties, tellings
 from incidents.follow_up_notices import views as audiences
 from incidents.public_explanation import views as account
@@ -34,6 +34,7 @@ urlpatterns = [
         path("<int:pk>/related/new/", relations.ReportRelatedIncidentView.as_view(), name="report_related_incident"),
         path("<int:pk>/related/link/", relations.LinkRelatedIncidentView.as_view(), name="link_related_incident"),
         path("<int:pk>/knowing-day/", relations.ReviewKnowingDayView.as_view(), name="review_knowing_day"),
+        path("<int:pk>/subcontract/", subcontracts.CheckSubcontractView.as_view(), name="check_subcontract"),
         path("<int:pk>/accept/", case.AcceptIncidentView.as_view(), name="accept_incident"),
         path("<int:pk>/settle/", plain.SettleIncidentView.as_view(), name="settle_incident"),
         path("<int:pk>/duties/", duties.AnswerDutiesView.as_view(), name="answer_duties"),

@@ -10,13 +10,17 @@ from django.urls import reverse
 from django.views.decorators.cache import cache_control
 from django.views.decorators.http import require_GET, require_POST
 
+from incidents.case_page.acceptance import AcceptAndJudgeView, facts_decide
 from incidents.case_page.other_actions import OTHER_ACTIONS
 from incidents.cases.active_rows import rows_of
 from incidents.cases.related_steps import related_links, with_related
 from incidents.cases.repeats import repeats
+from incidents.cases.source_cases import earlier_day
+from incidents.cases.step_helpers import INTERIM
 from incidents.cases.steps import IncidentProgress
 from incidents.cases.views.answering import INCIDENTS
-from incidents.cases.views.case import case_context
+from incidents.cases.views.case import case_context, explanation_url_if_next
+from incidents.duties.steps import judgement_url
 from incidents.external_documents.views import WritePaperView
 from incidents.models import LEAK_REPORTS, AccountVersion, IncidentDepartment, Statement, StatementKind, TimelineEvent
 from incidents.statements.checks import missing_parts
@@ -28,7 +32,8 @@ from incidents.statements.sheets import code_of
 from incidents.statements.view_helpers import DraftEditor
 from incidents.statements.views import CompleteStatementView
 from nerima_core.common.request_cache import remember, with_request_cache
-from nerima_core.dispatches.case_page import CHANGE, CasePage
+from nerima_core.common.views import htmx_redirect
+from nerima_core.dispatches.case_page import CHANGE, CasePage, with_next_step
 from nerima_core.dispatches.forms import ALREADY_SENT, ISSUING
 from nerima_core.dispatches.models import Approval
 from nerima_core.dispatches.papers import PaperStatus
@@ -67,14 +72,21 @@ def view_incident(request: SignedInRequest, pk: int) -> HttpResponse:
 def advance_incident(request: SignedInRequest, pk: int) -> HttpResponse:
     """Handle the form on an incident's page.
 
-    `?step=` names the step that was shown, which checks its own permission.
+    `?step=` names the step that was shown, which checks its own permission. If the public explanation (対外説明) comes
+    next, its page opens directly, because the incident's page would show only the link to it.
     """
-    return IncidentCasePage(request, pk).respond()
+    page = IncidentCasePage(request, pk)
+    response = page.respond()
+    is_step_taken = page.is_step_taken and response.get("Location") == page.case.get_absolute_url()
+    if is_step_taken and (url := explanation_url_if_next(request, pk)):
+        return htmx_redirect(request, url)
+    return response
 
 
 class IncidentCasePage(CasePage[Statement]):
     advance_route, template_name = "advance_incident", "incidents/incident.html"
     kind, parameter = STATEMENTS, "paper"
+    is_step_taken = False
 
     def __init__(self, request: SignedInRequest, pk: int) -> None:
         unread = TimelineEvent.objects.in_use().filter(incident=OuterRef("pk"), is_unread=True)
@@ -97,6 +109,10 @@ class IncidentCasePage(CasePage[Statement]):
 
     def get_steps(self) -> list[Step]:
         return [self._with_already_reported_link(self._with_approval_wait(step)) for step in self._prioritized_steps()]
+
+    def _url_after(self, step: Step) -> str:
+        self.is_step_taken = True
+        return super()._url_after(step)
 
     def _with_already_reported_link(self, step: Step) -> Step:
         """Add an "already reported" link to an open step that drafts a report to the Commission.
@@ -147,6 +163,9 @@ class IncidentCasePage(CasePage[Statement]):
 
     def _prioritized_steps(self) -> list[Step]:
         steps = self.progress.steps() if self.progress else []
+        if (law := self.query.get(INTERIM)) and any(self.progress.interim_link(law) in step.links for step in steps):
+            interim = self.progress.interim_step(law)
+            return with_next_step(steps, interim, interim.button) if interim.button else steps
         led = self.with_paper(steps) if steps else None
         waits = any(row.stage == Approval.REQUESTED for row in self.papers)
         if led is None:
@@ -172,6 +191,8 @@ class IncidentCasePage(CasePage[Statement]):
         name, row = Route.of(button.url).name, step.paper
         if self.asked not in (None, row) or not rules.may(self.request.user, "accept_incident"):
             return None
+        if name == "accept_incident" and facts_decide(self.progress.duties) and not earlier_day(self.case):
+            return self.step_at(judgement_url(self.case, self.progress.duties), AcceptAndJudgeView)
         if name == "draft_statement" and button.post:
             kind, law = str(button.fields["kind"]), str(button.fields["law"])
             row = compose_statement(self.case, kind=kind, law=law, paper_day=self.progress.duties.day)

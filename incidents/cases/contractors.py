@@ -6,6 +6,7 @@ from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from incidents.models import ActorKind, Incident
+from incidents.models.choices import SubcontractConsent
 from registry.records.models import OutsourcingVersion, Partner
 from registry.records.partners.names import partner_key, partner_named
 from registry.records.partners.periods import CompanyPeriod, company_periods, period_containing, period_on, periods_of
@@ -54,6 +55,13 @@ def has_unlisted_subcontractor(incident: Incident) -> bool:
     if period := period_of_incident(incident, periods_of(incident.outsourcing_id)):
         versions = versions.filter(pk__in=[version.pk for version in period.versions])
     return not any(_may_be_at(incident, row["name"]) for version in versions for row in version.subcontracts or ())
+
+
+def owes_consent_check(incident: Incident) -> bool:
+    """Return whether the office has yet to find out if the ward had consented to the incident's subcontract."""
+    if incident.subcontract_consent:
+        return incident.subcontract_consent == SubcontractConsent.OPEN
+    return has_unlisted_subcontractor(incident)
 
 
 def company_at(incident: Incident) -> Partner | str | None:

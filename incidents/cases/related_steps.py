@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterator
 from django.db.models import Exists, OuterRef, QuerySet
 from django.urls import reverse
 
-from incidents.cases.contractors import contract_of, has_unlisted_subcontractor
+from incidents.cases.contractors import contract_of, owes_consent_check
 from incidents.cases.council_reports import report_due_on
 from incidents.cases.organs import organs_of, related_incidents
 from incidents.cases.source_cases import ORIGINS, earlier_day, first_day, with_origin_days
@@ -62,16 +62,21 @@ def other_organ_steps(incident: Incident, duties: Duties, may: Collection[str]) 
 
 
 def subcontractor_steps(incident: Incident, may: Collection[str]) -> Iterator[Step]:
-    """Yield an optional step to check the ward's consent if the incident's subcontractor is not in the contract's
-    records.
+    """Yield the step that checks the ward's consent if the incident's subcontractor is not in the contract's records.
+
+    It does not hold up closing, and remains until it is answered.
     """
-    if "close_incident" in may and has_unlisted_subcontractor(incident) and (sheet := contract_of(incident)):
-        note = (
-            f"外部委託記録票に、{incident.actor_words}の記載が見つかりません。"
-            "再委託を承諾していたかを所管課に確認し、記録票の変更または再発防止策の登録をしてください。"
-        )
-        links = [StepLink("外部委託記録票", sheet.get_absolute_url())]
-        yield Step("再委託の承諾の確認", optional=True, note=note, links=links)
+    if "check_subcontract" not in may:
+        return
+    title = "再委託の承諾の確認"
+    url = reverse("check_subcontract", args=[incident.pk])
+    if owes_consent_check(incident):
+        note = f"{incident.actor_words}への再委託が、外部委託記録票に見つかりません。所管課に確認してください。"
+        links = [StepLink("外部委託記録票", sheet.get_absolute_url())] if (sheet := contract_of(incident)) else []
+        yield Step(title, optional=True, note=note, links=links, button=Button("確認の結果を登録", url))
+    elif incident.subcontract_consent:
+        note = incident.get_subcontract_consent_display()
+        yield Step(title, done=True, note=note, links=[StepLink("確認の結果を改める", url)])
 
 
 def spread_steps(incident: Incident, may: Collection[str]) -> Iterator[Step]:

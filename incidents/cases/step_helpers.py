@@ -11,7 +11,7 @@ from incidents.duties.standing import Duties
 from incidents.follow_up_notices.updates import Update, updates_of
 from incidents.models import Incident, IncidentStatus, PublicationPolicy, Statement, StatementKind
 from incidents.public_explanation.status import ExplanationStatus, explanation_status
-from incidents.public_explanation.steps import explanation_button
+from incidents.public_explanation.steps import explanation_button, outward_documents_due
 from incidents.public_explanation.versions import OUTWARD_KINDS
 from nerima_core.common.breach_rules import ARTICLE_68_EXEMPTIONS
 from nerima_core.common.municipality import localize
@@ -28,7 +28,8 @@ PAPERS = {
     StatementKind.PRESS_RELEASE: "プレスリリース",
     StatementKind.COUNCIL_REPORT: "審議会への報告",
 }
-_INTERIM = "続報"
+FOLLOW_UP = "続報"
+INTERIM = "interim"  # query parameter: the law under which the page opens the form of an interim report (続報)
 
 
 def tab_url(incident: Incident, tab: str) -> str:
@@ -42,7 +43,7 @@ def paper_url(incident: Incident, statement: Statement) -> str:
 
 
 def _name_of(paper: Statement) -> str:
-    return _INTERIM if paper.is_interim_report else PAPERS[StatementKind(paper.kind)]
+    return FOLLOW_UP if paper.is_interim_report else PAPERS[StatementKind(paper.kind)]
 
 
 @dataclass(frozen=True)
@@ -74,6 +75,15 @@ class StepParts:
     @cached_property
     def _owed_updates(self) -> list[Update]:
         return updates_of(self.incident, self.duties, standing=self._standing)
+
+    @cached_property
+    def _awaiting_explanation(self) -> list[str]:
+        """The kinds of the documents that are due, and that the user cannot draft until the explanation is ready."""
+        if "confirm_account" not in self.may or self._is_closed:
+            return []
+        under_way = {row.kind for row in self.statements if row.stage in UNDER_WAY}
+        due = outward_documents_due(self.incident, self.duties)
+        return [kind for kind in due if kind not in under_way and not self._standing.is_ready(kind)]
 
     def _after_account(self, button: Button | None, kind: str = "") -> Button | None:
         """Return `button`, or one to confirm the incident's public explanation (対外説明) if that is not ready yet.
@@ -149,11 +159,12 @@ class StepParts:
             return None
         return replace(self._to_send(title, note, kind, law), optional=not is_under_way)
 
-    def _to_send(self, title: str, note: str, kind: StatementKind, law: str = "") -> Step:
+    def _to_send(self, title: str, note: str, kind: StatementKind, law: str = "", name: str = "") -> Step:
+        """Return the step that drafts, issues or sends a document. `name` replaces its kind's name on the buttons."""
         begun = [row for row in self.statements if (row.kind, row.law) == (kind, law) and row.stage in UNDER_WAY]
         for row in begun[-1:]:
             issue = reverse("issue_statement", args=[row.incident_id, row.pk]) if "draft_statement" in self.may else ""
-            shown = {"paper": _name_of(row), "url": row.get_absolute_url(), "issue_url": issue}
+            shown = {"paper": name or _name_of(row), "url": row.get_absolute_url(), "issue_url": issue}
             step = paper_step(Step(title, note=note, paper=row), row.stage, row.dispatch_key, **shown)
             return replace(step, links=[replace(link, url=paper_url(self.incident, row)) for link in step.links])
         if "draft_statement" not in self.may:
@@ -162,15 +173,16 @@ class StepParts:
             note += "確報は、全ての号を判定した後に発出できます。"
             return Step(title, note=note)
         if kind in OUTWARD_KINDS and not self._standing.is_ready(kind):
-            button = explanation_button(self.incident, self._standing, kind)
+            has_own_step = kind in self._awaiting_explanation
+            button = None if has_own_step else explanation_button(self.incident, self._standing, kind)
             return Step(title, note=f"{note}先に、対外説明を確定します。", button=button)
         if drafts := self._papers(PaperStatus.DRAFT, [kind], law):
             url = reverse("complete_statement", args=[self.incident.pk, drafts[-1].pk])
-            button = Button(f"{_name_of(drafts[-1])}を確認して発出", url)
+            button = Button(f"{name or _name_of(drafts[-1])}を確認して発出", url)
             return Step(title, note=f"{note}下書きは作成済みです。", button=button, paper=drafts[-1])
         today = format_date(self.duties.day)
         fields = {"kind": kind, "law": law, "paper_day": today, "lead_on": "1"}
         is_interim = kind == StatementKind.PROMPT and any(row.law == law and row.sent_on for row in self.statements)
-        name = _INTERIM if is_interim else PAPERS[kind]
+        name = name or (FOLLOW_UP if is_interim else PAPERS[kind])
         button = Button(f"{name}を作成", self._url("draft_statement"), post=True, fields=fields)
         return Step(title, note=note, button=button)

@@ -9,7 +9,7 @@ from django.urls import reverse
 
 from incidents.cases import missing_fields
 from incidents.cases.related_steps import earlier_day_steps, other_organ_steps, spread_steps, subcontractor_steps
-from incidents.cases.step_helpers import PAPERS, tab_url
+from incidents.cases.step_helpers import FOLLOW_UP, PAPERS, tab_url
 from incidents.duties.notice_steps import NoticeSteps
 from incidents.duties.report_steps import ReportSteps
 from incidents.duties.steps import judgement_url, needs_review, review_note, wait_for_facts
@@ -21,7 +21,7 @@ from incidents.models import (
     Publication,
     StatementKind,
 )
-from incidents.public_explanation.steps import explanation_step
+from incidents.public_explanation.steps import explanation_button, explanation_step
 from incidents.publication.release_steps import PublicationSteps
 from incidents.simple_cases.conditions import is_plain, looks_plain
 from incidents.timeline.steps import new_fact_steps
@@ -45,36 +45,39 @@ class IncidentProgress(ReportSteps, NoticeSteps, PublicationSteps):
         if "accept_incident" in self.may and is_plain(self.incident, self.duties):
             return self._plain_or_ordinary()
         closing = self._closing()
-        further_words = [*self._updates(Audience.PERSONS, Audience.PRESS), self._publication()]
+        further_notices = list(self._updates(Audience.PERSONS, Audience.PRESS))
+        publication = self._publication()
         further_reports = list(self._updates(Audience.STATE))
         account = list(self._account())
         new_facts = list(new_fact_steps(self.incident, self.may))
         if self._is_closed and not closing.done:  # a legal duty needs the incident reopened, so that step comes first
             new_facts = [replace(step, optional=True) for step in new_facts]
             account = [replace(step, optional=True) for step in account]
-            further_words = [replace(step, optional=True) for step in further_words]
+            further_notices = [replace(step, optional=True) for step in further_notices]
+            publication = replace(publication, optional=True)
             further_reports = [replace(step, optional=True) for step in further_reports]
+        # The main steps keep their numbers, whichever other steps come and go between them.
         return [
-            self._acceptance(),
+            *_numbered(1, self._acceptance()),
             *self._department_steps(),
             *new_facts,
             *earlier_day_steps(self.incident, self.may),
-            self._with_assembly_note(self._judgement()),
+            *_numbered(2, self._with_assembly_note(self._judgement())),
             *other_organ_steps(self.incident, self.duties, self.may),
             *self._severity(),
-            *self._reports(StatementKind.PROMPT),
-            *self._guideline_report(),
-            *account,
-            self._notice(),
+            *_numbered(3, *self._reports(StatementKind.PROMPT), *self._guideline_report()),
+            *_numbered(4, *account),
+            *_numbered(5, self._notice()),
             *self._release(),
-            *further_words,
-            *self._reports(StatementKind.FINAL),
+            *further_notices,
+            *_numbered(6, publication),
+            *_numbered(7, *self._reports(StatementKind.FINAL)),
             *self._follow_ups(),
             *further_reports,
             *self._council_report(),
             *subcontractor_steps(self.incident, self.may),
             *spread_steps(self.incident, self.may),
-            closing,
+            *_numbered(8, closing),
         ]
 
     @property
@@ -194,7 +197,12 @@ class IncidentProgress(ReportSteps, NoticeSteps, PublicationSteps):
         must_review = "confirm_account" in self.may and any(update.audience == REVIEW for update in self._owed_updates)
         is_withheld = self.incident.publication == Publication.WITHHELD and not self._standing.version
         if must_review or ("confirm_account" in self.may and not (is_withheld and self._is_closed)):
-            yield explanation_step(self.incident, self._standing, must_review=must_review)
+            step = explanation_step(self.incident, self._standing, must_review=must_review)
+            if kinds := self._awaiting_explanation:
+                button = explanation_button(self.incident, self._standing, kinds[0])
+                note = f"{PAPERS[StatementKind(kinds[0])]}に必要な項目を追加します。" if step.done else step.note
+                step = Step(step.title, note=note, button=button)
+            yield step
 
     def _updates(self, *audiences: Audience) -> Iterator[Step]:
         """Yield a step for each of `audiences`, such as the press, that should be told that the incident's facts
@@ -219,7 +227,8 @@ class IncidentProgress(ReportSteps, NoticeSteps, PublicationSteps):
             elif self._is_closed:
                 step = Step(update.title, note=update.note, button=self._button("対応中に戻す", "reopen_incident"))
             else:
-                step = self._to_send(update.title, update.note, StatementKind(update.kind), update.law)
+                name = FOLLOW_UP if update.audience == Audience.STATE else ""
+                step = self._to_send(update.title, update.note, StatementKind(update.kind), update.law, name)
             calls = []
             if update.audience == Audience.PERSONS and step.is_open and not update.is_cancellation:
                 calls = self._links("電話・訪問で伝えた", "edit_tellings", f"?audience={Audience.PERSONS}")
@@ -260,6 +269,10 @@ class IncidentProgress(ReportSteps, NoticeSteps, PublicationSteps):
             return Step(title, note=note, button=ask)
         button = self._button("対応を終了", "close_incident")
         return Step(title, note="" if button else self._waiting, button=button)
+
+
+def _numbered(number: int, *steps: Step) -> list[Step]:
+    return [replace(step, number=number) for step in steps]
 
 
 def _criteria_note(heads: Sequence[ReportCriterion]) -> str:

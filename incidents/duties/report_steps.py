@@ -3,10 +3,12 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
-from incidents.cases.step_helpers import PAPERS, StepParts
+from incidents.cases.step_helpers import FOLLOW_UP, INTERIM, PAPERS, StepParts
 from incidents.duties.clocks import Deadline
 from incidents.duties.steps import wait_for_facts
-from incidents.models import LEAK_REPORTS, StatementKind
+from incidents.follow_up_notices.sent_notices import logs_of
+from incidents.follow_up_notices.snapshots import compare
+from incidents.models import LEAK_REPORTS, Audience, StatementKind
 from nerima_core.common.breach_rules import Law
 from nerima_core.common.wareki import month_day
 from nerima_core.dispatches.forms import ALREADY_SENT, ISSUING
@@ -14,6 +16,7 @@ from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.web.steps import Step, StepLink
 
 _REPORT = "個人情報保護委員会への{}"
+_VOLUNTARY = "確報の前に、任意で報告します。"
 
 
 class ReportSteps(StepParts):
@@ -25,6 +28,7 @@ class ReportSteps(StepParts):
             step = self._report(title + law, deadline)
             running = [other.kind for other in self.duties.running if other.law == deadline.law]
             if kind == StatementKind.FINAL and running == [kind]:
+                step = replace(step, note=step.note + self._unreported(deadline.law))
                 yield from self._with_interim_report(step, deadline.law, law)
             elif kind == StatementKind.FINAL and StatementKind.PROMPT in running and step.button and not step.paper:
                 query = f"?{ISSUING}={ALREADY_SENT}&kind={kind}&law={deadline.law}"
@@ -57,11 +61,32 @@ class ReportSteps(StepParts):
         """
         kind = StatementKind.PROMPT
         title = _REPORT.format(f"続報{law_words}")
-        if begun := self._begun(title, "確報の前に、任意で報告します。", kind, law):
+        if begun := self._begun(title, _VOLUNTARY, kind, law):
             yield from (begun, final)
+        elif "draft_statement" in self.may:
+            yield replace(final, links=[*final.links, self.interim_link(law)])
         else:
-            links = self._links("確報の前に続報を出す", "draft_statement", f"?kind={kind}&law={law}")
-            yield replace(final, links=[*final.links, *links])
+            yield final
+
+    def interim_link(self, law: str) -> StepLink:
+        return StepLink("確報の前に続報を出す", f"{self.incident.get_absolute_url()}?{INTERIM}={law}")
+
+    def interim_step(self, law: str) -> Step:
+        """Return the step that drafts a voluntary interim report (続報), for a user who has followed its link."""
+        return self._to_send(_REPORT.format(FOLLOW_UP), _VOLUNTARY + self._unreported(law), StatementKind.PROMPT, law)
+
+    def _unreported(self, law: str) -> str:
+        """Return a sentence that lists what has changed since the last report under `law`, or "" if nothing has."""
+        log = logs_of((self.incident.pk,))[self.incident.pk]
+        if (last := log.last_to(Audience.STATE, law)) is None:
+            return ""
+        changes = [
+            f"{change.label}（{change.before or '不明'}→{change.after}）" if change.name == "figures" else change.label
+            for change in compare(last.snapshot, log.present_snapshot(self.incident))
+        ]
+        if {head.code for head in self.duties.found} - set(last.snapshot.coverage.heads):
+            changes.append("該当する号")
+        return f"まだ報告していないこと：{'、'.join(changes)}。" if changes else ""
 
     def _sent_without_duty(self, kind: StatementKind) -> Iterator[Step]:
         """Yield completed steps for reports of this kind that were sent under a law that does not currently require
@@ -89,7 +114,7 @@ class ReportSteps(StepParts):
         for follow_up in self.duties.follow_ups:
             title = _REPORT.format(f"{follow_up.label}（{follow_up.law.label}）")
             note = f"まだ報告していないこと：{follow_up.words}。{follow_up.why_undated}"
-            step = self._to_send(title, note, follow_up.kind, follow_up.law)
+            step = self._to_send(title, note, follow_up.kind, follow_up.law, follow_up.label)
             if follow_up.why_undated:
                 yield from self._with_interim_report(step, follow_up.law, f"（{follow_up.law.label}）")
             else:

@@ -132,3 +132,11 @@ class Recovery(models.TextChoices):
 
 # Those in which something has been recovered or deleted.
 RECOVERED = (Recovery.ALL, Recovery.DELETED, Recovery.PART, Recovery.PART_DELETED)
+
+
+class SubcontractConsent(models.TextChoices):
+    """Whether the ward had consented to a subcontract (再委託) that the contract's record does not list."""
+
+    OPEN = "open", "未確認のまま終了"
+    GIVEN = "given", "承諾していた"
+    MISSING = "missing", "承諾していなかった"

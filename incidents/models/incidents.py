@@ -23,6 +23,7 @@ from incidents.models.choices import (
     Recipient,
     Recovery,
     SecondaryDamage,
+    SubcontractConsent,
 )
 from incidents.models.kinds import CauseCode, IncidentKind
 from nerima_core.common import fiscal_year
@@ -153,6 +154,9 @@ class Incident(CountedSaves, DepartmentScoped, TrackedModel, FormerWording, HasP
     corrected_on = models.DateField("公表した内容を訂正した日", null=True, blank=True, editable=False)
     # Closed undecided under a policy of publication. An imported or old case owes none.
     owes_publication = models.BooleanField("公表方法が未決定のまま終了", default=False, editable=False)
+    subcontract_consent = models.CharField(
+        "再委託の承諾", max_length=10, choices=SubcontractConsent, blank=True, editable=False
+    )
     # An audience had not heard of a change at closing or since (incidents.follow_up_notices). Telling it leaves this
     # set.
     owes_updates = models.BooleanField("終了後も続報の要否を確認", default=False, editable=False)

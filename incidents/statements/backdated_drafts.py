@@ -6,8 +6,10 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from incidents.models import Incident, Statement
+from incidents.models.statements import NOT_STATED
 from incidents.statements import services
 from incidents.statements.checks import known_day, require_same_sections
+from incidents.statements.text_merge import CONFLICT
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.papers import PaperStatus
@@ -16,6 +18,7 @@ from nerima_core.dispatches.services.locks import copy_description, dispatch_for
 from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.locks import lock_and_authorize
+from nerima_core.printing.prose.placeholders import TO_FILL
 
 _ACTION = "edit_statement"
 
@@ -37,7 +40,12 @@ def draft_already_sent_report(
     draft = incident.statements.filter(kind=kind, law=law, status=PaperStatus.DRAFT).order_by("pk").last()
     if draft is None:
         draft = services.draft_statement(incident, kind=kind, law=law, paper_day=sent_on, actor=actor)
-    return mark_already_sent(draft, sent_on=sent_on, means=means, on=on, actor=actor)
+    draft = mark_already_sent(draft, sent_on=sent_on, means=means, on=on, actor=actor)
+    # Nobody is asked for the blanks of a form that the report was never written on.
+    for section in draft.sections.filter(is_removed=False):
+        if TO_FILL in section.text and CONFLICT not in section.text:
+            section.store_as(actor, action=_ACTION, text=section.text.replace(TO_FILL, NOT_STATED))
+    return draft
 
 
 @transaction.atomic

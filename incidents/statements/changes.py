@@ -9,6 +9,7 @@ from incidents.external_documents import drafts
 from incidents.models import Statement
 from incidents.statements import composition, form_items
 from incidents.statements.checks import behind_the_facts, has_letterhead, no_longer_true, wording_of
+from incidents.statements.sending_marks import was_already_sent
 from nerima_core.dispatches.models import Approval, Dispatch, Mode, approval_mode
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.history.fact_snapshots import ChangedFact, Fact, changes
@@ -22,13 +23,6 @@ def day_at_issue(paper_day: date) -> date:
     """
     today = timezone.localdate()
     return today if paper_day < today and approval_mode() == Mode.IN_APPLICATION else paper_day
-
-
-def was_already_sent(statement: Statement, dispatch: Dispatch) -> bool:
-    """Return whether the user has marked the draft as already sent on its date
-    (`backdated_drafts.mark_already_sent`).
-    """
-    return bool(dispatch.options.get("sent_on") == str(statement.paper_day))
 
 
 def facts_day(statement: Statement, dispatch: Dispatch) -> date:

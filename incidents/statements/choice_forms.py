@@ -1,6 +1,4 @@
-"""The choice fields of a report's form: "under investigation" checkboxes, the report type and the
-publication status.
-"""
+"""The choice fields of a report's form: "under investigation" checkboxes and the publication status."""
 
 from collections.abc import Collection, Sequence
 
@@ -8,7 +6,7 @@ from django import forms
 
 from incidents.models import IncidentStatus, Statement, StatementKind, StatementSection
 from incidents.models.incidents import INVESTIGABLE
-from incidents.statements.form_items import PUBLICATIONS, REPORT_TYPES
+from incidents.statements.form_items import PUBLICATIONS
 from nerima_core.web.forms import TwoColumnForm
 
 
@@ -33,18 +31,17 @@ class ChoicesForm(TwoColumnForm):
                 self.choice_names = [*self.choice_names, f"investigated_{key}"]
 
     def choose_text(self, section: StatementSection) -> bool:
-        """Add a choice field for the report type (報告種別) or publication (公表) section, and return whether it did.
+        """Add a choice field for the publication (公表) section, and return whether it did.
 
         No field is added if the section's text has several lines, or if the incident was cancelled.
         """
-        texts = {"report_type": REPORT_TYPES.get(self.statement.kind), "publication": PUBLICATIONS}.get(section.key)
-        if not texts or "\n" in section.text:
+        if section.key != "publication" or "\n" in section.text:
             return False
         if self.statement.incident.status == IncidentStatus.CANCELLED:
             return False
         # Offer the stored text as a choice, because it may say more than the bare option, such as the date.
         stored = [text for text in (section.text, section.drafted) if text and "\n" not in text]
-        others = [text for text in texts if not section.drafted.startswith(text)]
+        others = [text for text in PUBLICATIONS if not section.drafted.startswith(text)]
         options = [(text, text) for text in dict.fromkeys([*stored, *others])]
         if not section.text:
             options.insert(0, ("", "選択してください"))

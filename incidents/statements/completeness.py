@@ -13,6 +13,9 @@ from incidents.models import LEAK_REPORTS, Statement, StatementKind, StatementSe
 from incidents.models.statements import CHANGES, NOT_STATED, OWN_WORDS, UNKNOWN_YET
 from incidents.statements import harm
 from incidents.statements.composition import DETAILS
+from incidents.statements.sending_marks import was_already_sent
+from nerima_core.dispatches import kinds
+from nerima_core.dispatches.services.locks import dispatch_for_draft
 from nerima_core.printing import letterhead
 from nerima_core.printing.prose.placeholders import TO_FILL, alphanumerics, has_blank
 from nerima_core.web.blockers import Blocker
@@ -100,12 +103,18 @@ def letterhead_gaps(statement: Statement, sections: Iterable[StatementSection]) 
         "issuer": ("issuer", statement.issuer),
         "contact": ("text_contact", texts.get("contact", "")),
     }
+    if statement.law and not statement.number and statement.pk and _was_made_elsewhere(statement):
+        del parts["number"]  # the Commission's web form has no 文書番号
     # A blank left in a section is named as such.
     return {
         field: letterhead.REQUIRED[key]
         for key, (field, text) in parts.items()
         if not alphanumerics(text) or (has_blank(text) and not field.startswith("text_"))
     }
+
+
+def _was_made_elsewhere(report: Statement) -> bool:
+    return was_already_sent(report, dispatch_for_draft(kinds.get(report.PAPER_KIND), report))
 
 
 def absent_items(kind: str, sections: Sequence[StatementSection]) -> list[Blocker]:

@@ -47,11 +47,12 @@ FACILITY = "施設　"  # starts the line of the reporter item (報告者) that 
 # If the incident lacks these, a later report repeats what was entered in the previous one.
 _CARRIED = ("finder", "media", "contact", "reporter", "contractor")
 _OFFICES_OWN = ("to", "lead", "reporter", "contact")
-# The options that the office may choose instead of the text derived from the stored documents and dates.
+# The type of a first and of a later report.
 REPORT_TYPES: dict[str, tuple[str, str]] = {
     StatementKind.PROMPT: ("新規・速報", "続報・速報"),
     StatementKind.FINAL: ("新規・確報（速報を兼ねる）", "続報・確報"),
 }
+# The options that the office may choose instead of the text derived from the stored dates.
 PUBLICATIONS = ("公表済み", "公表する予定", "公表しない", "公表するかどうかは未決定")
 _NAMES = {StatementKind.PROMPT.value: "速報", StatementKind.FINAL.value: "確報"}
 

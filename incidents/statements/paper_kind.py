@@ -68,7 +68,7 @@ class StatementPaperKind(PaperKind):
     case_model = Incident
 
     def describe(self, row: Any, options: Options) -> Description:
-        title = f"{row.kind_name}　{row.incident.title}"
+        title = f"{row.kind_name}{_readers_of(row)}　{row.incident.title}"
         organ = organ_name(form_items.sender(row))
         return Description(title, organ, row.paper_day, row.number, row.incident_id, row.key, bool(row.key_id))
 
@@ -203,6 +203,14 @@ class StatementPaperKind(PaperKind):
 
     def issued_rows(self) -> QuerySet:
         return super().issued_rows().select_related("incident", "key")
+
+
+def _readers_of(row: Statement) -> str:
+    """Return whom a draft letter is for, in brackets, if some persons have been notified already; otherwise ""."""
+    if row.kind != StatementKind.NOTICE or row.status != PaperStatus.DRAFT or row.pk is None:
+        return ""
+    groups, reach, _number = notice_recipients(row)
+    return f"（{Reach(reach).label}あて）" if reach and groups.reached else ""
 
 
 def _note_first_report(incident: Any, before: date | None, actor: Actor) -> None:

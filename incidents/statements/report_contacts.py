@@ -14,7 +14,7 @@ from incidents.duties.standing import Duties
 from incidents.follow_up_notices.updates import paper_updates
 from incidents.models import LEAK_REPORTS, Incident, Statement, StatementKind, Telling
 from incidents.models.tellings import ReportKind
-from incidents.statements.changes import was_already_sent
+from incidents.statements.sending_marks import was_already_sent
 from nerima_core.common.breach_rules import Law
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.models import Dispatch

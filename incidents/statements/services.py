@@ -21,7 +21,7 @@ from incidents.publication.services.postings import take_down_outdated
 from incidents.publication.services.publishing import require_not_held
 from incidents.rereading.services import require_reread
 from incidents.statements import form_items
-from incidents.statements.changes import changes_of, facts_day, head_facts, was_already_sent
+from incidents.statements.changes import changes_of, facts_day, head_facts
 from incidents.statements.checks import (
     WrongPaperDay,
     behind_the_facts,
@@ -44,6 +44,7 @@ from incidents.statements.notice_keys import give_key
 from incidents.statements.personal_name_check import require_no_names
 from incidents.statements.recipients import notice_coverage
 from incidents.statements.report_contacts import already_sent_options
+from incidents.statements.sending_marks import was_already_sent
 from incidents.statements.sheets import code_of
 from incidents.statements.text_merge import refreshed_text
 from nerima_core.common.wareki import format_date

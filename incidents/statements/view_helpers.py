@@ -9,12 +9,12 @@ from django.shortcuts import get_object_or_404, render
 from django.urls import reverse
 
 from incidents.cases.views.answering import LIST_PAGE, find_incident
-from incidents.models import Statement, StatementKind
-from incidents.statements.changes import was_already_sent
+from incidents.models import Statement
 from incidents.statements.checks import missing_parts
 from incidents.statements.draft_warnings import cautions_of
 from incidents.statements.joint_releases import readable_statements
 from incidents.statements.paper_kind import STATEMENTS
+from incidents.statements.sending_marks import was_already_sent
 from nerima_core.dispatches.numbers import show_last_number
 from nerima_core.dispatches.services.approvals import ApprovalState
 from nerima_core.dispatches.steps import SUBMIT
@@ -100,9 +100,9 @@ class DraftEditor[Form: BaseForm](StatementView, ServiceFormView):
         """Return the URL to redirect to after saving the draft of an incident's document.
 
         While parts are missing, this is the form that completes them. Otherwise it is the page that issues the
-        document, or the incident's page if approval was requested for anything but a prompt report (速報).
+        document, or the incident's page if approval was requested.
         """
         missing = missing_parts(draft)
-        if SUBMIT in self.request.POST and not missing and draft.kind != StatementKind.PROMPT:
+        if SUBMIT in self.request.POST and not missing:
             return str(draft.incident.get_absolute_url())
         return reverse("complete_statement" if missing else "issue_statement", args=[draft.incident_id, draft.pk])

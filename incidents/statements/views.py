@@ -29,7 +29,7 @@ from incidents.rereading.forms import REREAD, add_reread_checkbox
 from incidents.rereading.paper_marks import outdated_sections
 from incidents.rereading.services import OutdatedTexts, confirmed_section_keys, reread_statement
 from incidents.statements import backdated_drafts, completeness, form_items, services
-from incidents.statements.changes import changes_of, was_already_sent
+from incidents.statements.changes import changes_of
 from incidents.statements.checks import (
     NotJoinable,
     finished_page,
@@ -46,13 +46,14 @@ from incidents.statements.missing_facts import complete_statement, unlisted_meas
 from incidents.statements.paper_kind import CANCELLED, STATEMENTS
 from incidents.statements.personal_name_check import LooksLikeName
 from incidents.statements.report_previews import preview_with_input
+from incidents.statements.sending_marks import was_already_sent
 from incidents.statements.sheets import code_of
 from incidents.statements.view_helpers import DraftEditor, StatementView, find_statement
 from nerima_core.common.explicit_answers import yes_or_no
 from nerima_core.common.request_cache import with_request_cache
 from nerima_core.common.views import htmx_redirect
 from nerima_core.dispatches.case_page import CHANGE
-from nerima_core.dispatches.forms import ALREADY_SENT, ISSUING
+from nerima_core.dispatches.forms import ALREADY_SENT, ISSUING, PRINT
 from nerima_core.dispatches.models import Mode
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services.approvals import ApprovalState
@@ -70,8 +71,10 @@ from nerima_core.web.word import sheet_word
 _ACTIONS = ["complete_statement", "edit_statement", "redraft_section", "issue_statement", "drop_statement"]
 _LEFT_REPORT = (
     "つぎの画面で内容を確認して登録すると、報告済みになります。内容は、事故の記録から作成します。"
+    "確報は、記録にない項目があれば、先にその入力を求めます。"
     "報告した後に人数、項目または原因が変わっている場合は、登録の後に「書類を作成」から続報を作成してください。"
 )
+_SENT_ONLINE = (*LEAK_REPORTS, StatementKind.PRESS_RELEASE)
 _HAS_GAPS = "決裁依頼には、全ての項目の入力が必要です。途中で保存するときは、「保存して確認」を押してください。"
 _unkept = cache_control(private=True, no_store=True)  # a browser's copy would outlast the 廃棄
 
@@ -300,6 +303,8 @@ class CompleteStatementView(SubmitMixin, DraftEditor):
         if missing := missing_parts(result):
             parts = "、".join(f"{part.label}（{part.words}）" for part in missing)
             messages.warning(self.request, f"保存しました。発出するには、つぎの項目の入力が必要です：{parts}")
+        if result.is_interim_report and SUBMIT not in self.request.POST:  # the page does not lead to a voluntary draft
+            self.desk_url = paper_url(result.incident, result)
         return self.url_after_writing(result)
 
 
@@ -362,7 +367,31 @@ class IssueStatementView(IssueMixin, StatementView, ServiceFormView):
         return ""
 
     def opens_as_left(self) -> bool:
-        return super().opens_as_left() or was_already_sent(self.object, self.standing.dispatch)
+        is_asked = super().opens_as_left() or was_already_sent(self.object, self.standing.dispatch)
+        return is_asked or self.is_sent_on_issue
+
+    @cached_property
+    def is_sent_on_issue(self) -> bool:
+        """Whether the incident's page issues the document and records its sending in one step.
+
+        An approved report or press release usually goes out online. Its text is final, so it needs no PDF beforehand.
+        """
+        paper = self.object
+        if not self.route or ISSUING in self.request.GET or paper.kind not in _SENT_ONLINE:
+            return False
+        if not self.standing.is_approved or was_already_sent(paper, self.standing.dispatch):
+            return False
+        return not (self._unready_account or outdated_sections(paper))
+
+    @property
+    def issue_label(self) -> str:
+        return "発出して送付を登録" if self.has_left and self.is_sent_on_issue else super().issue_label
+
+    def get_initial(self) -> dict[str, Any]:
+        return super().get_initial() | ({"sent_on": self.today} if self.is_sent_on_issue else {})
+
+    def get_back_url(self) -> str:
+        return paper_url(self.object.incident, self.object)
 
     def take(self, form: Any) -> Any:
         """Store the tick together with the issue or the request for approval."""
@@ -435,6 +464,7 @@ class IssueStatementView(IssueMixin, StatementView, ServiceFormView):
             "unready_account": "" if self.has_left else self._unready_account,
             "former_words": drafts.former_words(statement) if statement.status == PaperStatus.DRAFT else [],
             "undecided": undecided_heads(statement, self.today),
+            "print_first_url": f"{self.get_back_url()}&{ISSUING}={PRINT}",
         }
 
 

@@ -7,9 +7,10 @@ from django.db import transaction
 from incidents.follow_up_notices.upgrading import REASON, facts_at
 from incidents.models import Measure, Statement, StatementKind, StatementSection, Telling, TimelineEvent
 from incidents.models.statements import WORDING_EDITION
-from incidents.statements.changes import is_possibly_approved, was_already_sent
+from incidents.statements.changes import is_possibly_approved
 from incidents.statements.checks import behind_the_facts
 from incidents.statements.joint_releases import incidents_of
+from incidents.statements.sending_marks import was_already_sent
 from incidents.statements.text_merge import CONFLICT, merge_text
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.models import SUBMITTED, Dispatch

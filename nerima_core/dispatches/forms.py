@@ -12,7 +12,7 @@ from nerima_core.web.forms import ReasonForm, StepForm, date_field, textarea_wid
 from nerima_core.web.paper_approvals import confirmation_field
 
 ISSUING = "issuing"  # name of the field that gives the issue page's mode: `PRINT` or `ALREADY_SENT`
-PRINT = "print"  # issue and print (発出して印刷)
+PRINT = "print"  # issue and print (発出してPDFを作成)
 ALREADY_SENT = "left"  # record a document that was already sent
 
 

@@ -18,7 +18,7 @@ class StepRow:
 
     step: Step
     position: int
-    number: int
+    number: int | None
     is_present: bool
 
     @property
@@ -52,10 +52,12 @@ def arrange(steps: Sequence[Step]) -> tuple[list[StepRow], list[StepRow]]:
     ordered = sorted(enumerate(steps, start=1), key=lambda entry: (entry[1].is_open, entry[1] is not present))
     finished: list[StepRow] = []
     remaining: list[StepRow] = []
-    number = 0
+    has_fixed_numbers = any(step.number for step in steps)
+    count = 0
     for position, step in ordered:
         if step.done or step.is_open:
-            number += 1
+            count += 1
+        number = step.number if has_fixed_numbers else count
         rows = remaining if step.is_open else finished
         rows.append(StepRow(step, position, number, is_present=step is present))
     return finished, remaining

@@ -64,6 +64,7 @@ class Step:
     code       identifies the step in code; the title is for display
     paper      the stored document that the step writes, approves or sends
     wait       a pending event, shown in place of the form until the user reports what has happened
+    number     its fixed number; if any step of a list has one, the steps without one are shown unnumbered
     """
 
     title: str
@@ -81,6 +82,7 @@ class Step:
     count: Callable[[date, date], Countdown] = field(default=Countdown.to, compare=False)
     wait: PendingEvent | None = None
     is_urgent: bool = False
+    number: int | None = None
 
     @property
     def name(self) -> str:

@@ -118,7 +118,9 @@ def test_a_consultation_goes_over_two_meetings_to_its_published_opinion_with_not
         waiting = press(visitor, page, "決裁依頼", document_number=number)
         assert waiting.url.startswith("/council/meetings/")
         follow_task(w.desk.head, "papers_to_approve", "決裁")
-        return press(visitor, follow_task(w.secretary, "papers_to_send", "発出して印刷"), "送付を登録", way="visit")
+        return press(
+            visitor, follow_task(w.secretary, "papers_to_send", "発出してPDFを作成"), "送付を登録", way="visit"
+        )
 
     def decide(meeting, **typed):
         board = visitor.open(reverse("run_meeting", args=[meeting.pk]))
@@ -181,7 +183,7 @@ def test_a_number_that_is_typed_at_the_issue_is_saved_with_it_or_not_at_all(w):
         assert (page.status, draft.document_number, draft.is_draft) == (422, "", True)
         assert complaint in page.response.text
         assert page.root.xpath("//input[@name='document_number']/@value") == [number]
-    press(visitor, page, "発出して印刷", document_number="見本第2号")
+    press(visitor, page, "発出してPDFを作成", document_number="見本第2号")
     draft.refresh_from_db()
     assert (draft.document_number, dispatch_of(draft).number, draft.confirmed_on) == ("見本第2号", "見本第2号", TODAY)
 

@@ -205,7 +205,7 @@ def test_a_consultation_letter_is_drafted_issued_and_sent_from_its_row(meeting, 
     item = asked(meeting)
     visitor = Visitor(secretary)
     press(visitor, visitor.open(meeting.get_absolute_url()), "諮問書を作成")
-    page = press(visitor, visitor.open(meeting.get_absolute_url()), "発出して印刷", document_number="見本第3号")
+    page = press(visitor, visitor.open(meeting.get_absolute_url()), "発出してPDFを作成", document_number="見本第3号")
     assert (page.url, item.letters.get().document_number) == (meeting.get_absolute_url(), "見本第3号")
     page = press(visitor, page, "送付を登録", way="visit")
     assert "送付済" in page.response.text

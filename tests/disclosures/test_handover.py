@@ -246,7 +246,7 @@ def test_the_two_weeks_of_a_third_party_are_a_wait_only_once_it_is_told(officer)
 def test_a_letter_is_not_sent_by_a_way_that_nobody_chose(officer):
     choose(Mode.NONE)
     press(officer.desk.clerk, officer.case, kind="full", is_as_wished="yes", number="8総第1号", **BLANKS)
-    officer.press("発出して印刷")
+    officer.press("発出してPDFを作成")
     assert list(officer.press("送付を登録").response.context["form"].errors) == ["way"]
     assert officer.case.outcomes.get().notified_on is None
 

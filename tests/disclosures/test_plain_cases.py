@@ -134,7 +134,7 @@ def test_what_nobody_holds_has_no_documents_and_no_handing_over_and_closes_with_
 def test_the_sending_of_a_refusal_closes_the_request(w):
     outcome = decided(received(), OutcomeKind.ABSENT, reason="作成していないため。")
     edited(drafted(outcome.case, paper_day=TODAY))
-    press(w, desk(w, outcome.case), "発出して印刷")
+    press(w, desk(w, outcome.case), "発出してPDFを作成")
     page = press(w, desk(w, outcome.case), "送付を登録", way="letter", retention_years="3")
     assert "請求を終了しました" in page.response.text
     assert again(outcome.case).closed_on == TODAY
@@ -261,7 +261,7 @@ def test_a_new_search_that_finds_nothing_ends_in_a_new_absence(w):
     assert press(w, desk(w, case), "決定の内容を保存", kind="absent", reason="書庫にもなかったため。").status == 200
     letter = edited(drafted(again(case), paper_day=TODAY, appeal=appeal))
     assert text(letter, "reason") == "書庫にもなかったため。"
-    press(w, desk(w, case), "発出して印刷")
+    press(w, desk(w, case), "発出してPDFを作成")
     press(w, desk(w, case), "送付を登録", way="letter", retention_years="5")
     assert again(case).closed_on == TODAY
 

@@ -1,4 +1,4 @@
-"""決裁, 発出して印刷 and 送付 are three steps, and only the second dates the paper."""
+"""決裁, 発出してPDFを作成 and 送付 are three steps, and only the second dates the paper."""
 
 from datetime import timedelta
 
@@ -126,7 +126,7 @@ def test_the_tag_takes_a_notice_through_its_steps_and_returns_to_its_page(desk):
     press_only_button("決裁依頼")
     assert not shown().xpath("//button")
     read_and_approve(Dispatch.objects.latest("pk"), on=TODAY, actor=desk.head)
-    press_only_button("発出して印刷")
+    press_only_button("発出してPDFを作成")
     assert shown().xpath("//a/@href") == [reverse("print_convocation", args=[meeting.pk])]
     press_only_button("送付を登録", way="mail")
     assert Dispatch.objects.latest("pk").sent_on == TODAY

@@ -166,6 +166,7 @@ def incidents():
         Page("report_related_incident", "kokai-tanto", [owed.pk]),
         Page("link_related_incident", "kokai-tanto", [owed.pk]),
         Page("review_knowing_day", "kokai-tanto", [owed.pk]),
+        Page("check_subcontract", "kokai-tanto", [owed.pk]),
         Page("exempt_notice", "kokai-tanto", [owed.pk]),
         Page("limit_added_items", "kokai-tanto", [owed.pk]),
         Page("settle_severity", "kokai-tanto", [owed.pk]),

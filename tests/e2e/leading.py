@@ -62,6 +62,7 @@ class Walk:
         self.visited = []
         page.on("domcontentloaded", lambda: self.visited.append(page.url))
         page.on("request", self._count_swap)
+        page.on("response", self._discount_redirect)
         if start:
             page.goto(start)
 
@@ -71,6 +72,11 @@ class Walk:
         # A live preview inherits its form's target, but only redraws the paper.
         if b"preview=1" not in (request.post_data_buffer or b"").split(b"&"):
             self.visited.append(request.url)
+
+    def _discount_redirect(self, response):
+        """Count no swap where the answer shows nothing and has the browser load another page, which is counted."""
+        if "hx-redirect" in response.headers and response.request.headers.get("hx-target") == "main":
+            self.visited.remove(response.request.url)
 
     @property
     def loads(self):

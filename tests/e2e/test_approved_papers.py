@@ -81,7 +81,11 @@ class Office:
         self.head.next("決裁")
         self.follow_notice(self.clerk, "kokai-tanto")
         self.look(self.page, f"{number}-issue")
-        self.clerk.next("発出して印刷")
+        online_ways = self.page.locator("[name=means]")
+        is_sent_online = online_ways.count() > 0
+        if is_sent_online:
+            online_ways.first.check()
+        self.clerk.next("発出して送付を登録" if is_sent_online else "発出してPDFを作成")
         assert self.clerk.loads - before[0] <= (3 if is_at_desk else 4)
         assert self.head.loads - before[1] in (1, 2)
         self.ward.settle()
@@ -90,8 +94,9 @@ class Office:
         self.keep(f"{number}.pdf", lambda: pdf)
         self.texts.append(fold(text_of(pdf)))
         self.look(self.page, f"{number}-issued")
-        self.page.locator("[name=way]").first.check()
-        self.clerk.next("送付を登録")
+        if not is_sent_online:
+            self.page.locator("[name=way]").first.check()
+            self.clerk.next("送付を登録")
 
 
 def fill_letter(page):
@@ -216,7 +221,6 @@ def test_a_contractors_ransomware_case_owes_more_when_its_count_grows(ward):
     walk.next("報告")
     walk.next("この判定で確定")
     office.paper(fill_statement)
-    walk.next("対外説明を作成")
     write_account(page, summary="委託先のサーバーが、ランサムウェアに感染しました。", data_items="氏名、住所、税額")
     office.paper(fill_statement)
     walk.next("「直ちに公表」に決定")
@@ -228,12 +232,11 @@ def test_a_contractors_ransomware_case_owes_more_when_its_count_grows(ward):
     page.goto(reverse("edit_incident", args=[incident.pk]))
     field(page, "対象の人数").fill("48213")
     office.press()
-    expect(page.locator("main")).to_contain_text("未通知45,213人")
-    walk.next("対外説明を見直す")
     page.locator("[name=tells_public][value=yes]").check()
     for tick in page.locator("[name^=checked_]:visible").all():  # the texts are older than the count
         tick.check()
     walk.next("この内容で確定")
+    expect(page.locator("main")).to_contain_text("未通知45,213人")
     office.paper(fill_statement)
     assert "訂正" in office.primary  # of the public page, which still has the first count
     field(page, "訂正の理由").fill("調査で判明したため")

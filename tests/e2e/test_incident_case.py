@@ -126,7 +126,7 @@ def fill_gaps(page, words):
 def issue(page):
     """The sheet goes out, and the way leads back to the case."""
     page.get_by_role("link", name="確認して発出").click()
-    page.get_by_role("button", name="発出して印刷").click()
+    page.get_by_role("button", name="発出してPDFを作成").click()
     expect(page.get_by_text("を発出しました。")).to_be_visible()
     page.locator("[name=way]").first.check()
     page.get_by_role("button", name="送付を登録").click()

@@ -96,7 +96,7 @@ def test_a_partly_allowed_appeal_takes_54_screens_and_names_the_opened_part_once
             issue(number)
 
     def issue(number):
-        clerk.next("発出して印刷")
+        clerk.next("発出してPDFを作成")
         url = reverse("print_letter", args=[case.pk, case.letters.get(number=number).pk])
         expect(office.locator(f"a[href='{url}']:visible").first).to_be_visible()
         letters.append(fold(text_of(pdf := office.request.get(url).body())))

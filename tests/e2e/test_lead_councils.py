@@ -48,7 +48,7 @@ def test_from_the_registration_to_the_published_minutes(ward, is_asked):
     if is_asked:
         walk.next("決裁依頼")
     heads = approve(ward, walk) if is_asked else 0
-    walk.next("発出して印刷")
+    walk.next("発出してPDFを作成")
     page.get_by_label("電子メール").check()
     walk.next("送付を登録")
     walk.next("資料一式を確定")

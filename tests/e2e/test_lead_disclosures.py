@@ -105,8 +105,8 @@ def test_an_ordinary_disclosure_takes_twenty_screens_and_its_letter_one_typed_fi
     expect(result).to_have_css("outline-width", "0px")
 
     visit(clerk, "発出")
-    expect(clerk.primary("発出して印刷")).to_be_in_viewport(ratio=1)
-    clerk.next("発出して印刷")
+    expect(clerk.primary("発出してPDFを作成")).to_be_in_viewport(ratio=1)
+    clerk.next("発出してPDFを作成")
     notice = fold(text_of(downloaded(office, office.get_by_role("link", name="PDFを開いて印刷"))))
     expect(clerk.primary("送付を登録")).to_be_in_viewport(ratio=1)
     request.say_posted(office)
@@ -157,7 +157,7 @@ def test_a_returned_full_disclosure_becomes_a_partial_one_with_nothing_typed_twi
     head.goto(case.get_absolute_url())
     request.press(head, "決裁")
     office.goto(case.get_absolute_url())
-    request.press(office, "発出して印刷")
+    request.press(office, "発出してPDFを作成")
     request.say_posted(office)
     notice = fold(text_of(downloaded(office, office.get_by_role("link", name="PDF出力", exact=True))))
     assert [words for words in ("部分開示", "8総第1号", WITHHELD, "8時30分から") if fold(words) not in notice] == []

@@ -68,9 +68,17 @@ def save(office, head, approval="決裁"):
 def issue(office, way):
     if office.page.locator("main [name=approver]").count():
         fill(office, approved_on=format_date(timezone.localdate()), approver="総務部長")
-    office.next("発出して印刷")
+    office.next("発出してPDFを作成")
     office.page.get_by_label(way, exact=True).check()
     office.next("送付を登録")
+
+
+def send_online(office, head, way):
+    """Send a report or a release, which takes one step once a head has approved it here."""
+    if not head:
+        return issue(office, way)
+    office.page.get_by_label(way, exact=True).check()
+    return office.next("発出して送付を登録")
 
 
 def write_the_prompt_report(office, picture):
@@ -89,12 +97,10 @@ def write_the_prompt_report(office, picture):
 def take_to_the_end(clerk, office, head, picture):
     report(clerk)
     visit(office)
-    office.next("受付")
-    office.next("この判定で確定")
+    office.next("受付して判定を確定")
     write_the_prompt_report(office, picture)
     save(office, head)
-    issue(office, "報告フォーム")
-    office.next("対外説明を作成")
+    send_online(office, head, "報告フォーム")
     fill(office, summary=SUMMARY, state=DELETED, cause=CAUSE, measures=MEASURE, data_items="氏名、住所、税額")
     fill(office, contact=f"収納課\n電話　{TELEPHONE}", course="本日｜受信者から連絡があり、誤送信が分かりました。")
     office.next("この内容で確定")
@@ -105,16 +111,16 @@ def take_to_the_end(clerk, office, head, picture):
     save(office, head, "2件を決裁")
     issue(office, "郵送")
     office.page.get_by_label("全文を掲載する").check()
-    issue(office, "ホームページ")
+    send_online(office, head, "ホームページ")
     fill(office, number="見本第3号", text_finder="メールの受信者", text_media="電子メール")
     save(office, head)
-    issue(office, "報告フォーム")
+    send_online(office, head, "報告フォーム")
     office.next("対応を終了")
     return clerk.loads + office.loads + (head.loads if head else 0)
 
 
 @pytest.mark.main_flow
-@pytest.mark.parametrize(("mode", "most"), [(Mode.IN_APPLICATION, 36), (Mode.RECORDED, 22)])
+@pytest.mark.parametrize(("mode", "most"), [(Mode.IN_APPLICATION, 31), (Mode.RECORDED, 20)])
 def test_a_leak_is_told_once_and_closed_in_few_screens(ward, mode, most):
     choose(mode)
     clerk = Walk(ward.window("shuno-tanto"))

@@ -27,7 +27,7 @@ def test_the_yearly_report_is_issued_in_four_pages(ward, is_asked):
     walk.next("一覧を公表して運用状況の決裁依頼" if is_asked else "事故の年度別一覧を公表")
     heads = approve(ward, walk) if is_asked else 0
     expect(page.get_by_role("region", name="印刷プレビュー")).to_contain_text(fiscal_year.label(year))
-    walk.next("発行して印刷")
+    walk.next("発行してPDFを作成")
     expect(page.get_by_text("発行済", exact=True)).to_be_visible()
     assert walk.loads + heads <= 4 + ADDED * is_asked
     ward.settle()

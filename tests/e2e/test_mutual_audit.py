@@ -83,7 +83,7 @@ def tell_the_council(page):
     overview.fill(overview.input_value().replace("（記入してください）", "区の手引"))
     press(page, "保存")
     page.get_by_role("link", name="発出", exact=True).click()
-    press(page, "発出して印刷")
+    press(page, "発出してPDFを作成")
     page.get_by_label("会議での配付").check()
     press(page, "送付を登録")
     expect(page.locator(".chip", has_text="発出済").first).to_be_visible()

@@ -128,7 +128,7 @@ def decide_and_notify(page):
     adopt_partial_disclosure(page)
     fill_first_letter(page)
     press(page, "決定して保存")
-    press(page, "発出して印刷")
+    press(page, "発出してPDFを作成")
     say_posted(page)
 
 

@@ -74,7 +74,7 @@ def test_a_town_issues_its_first_annual_report_within_six_pages_and_finds_it_on_
     walk.next("保存して内容を確認")
     field(page, "決裁日").fill(today())
     field(page, "決裁者").fill("総務課長")
-    walk.next("発行して印刷")
+    walk.next("発行してPDFを作成")
     expect(page.get_by_text("発行済", exact=True)).to_be_visible()
     walk.next("公表ページに掲載")
     follow(page.get_by_role("button", name="このサーバーから公開"))
@@ -118,7 +118,7 @@ def test_a_town_issues_its_first_decision_letter_within_ten_pages(town):
     walk.next("下書きを保存")
     field(page, "決裁日").fill(today())
     field(page, "決裁者").fill("総務課長")
-    walk.next("発出して印刷")
+    walk.next("発出してPDFを作成")
     request.say_posted(page)
 
     letter = town.paper(page, re.compile("^PDF出力$"))

@@ -81,8 +81,11 @@ def send_off(people, incident, **typed):
     press(office, incident, "保存して決裁依頼", number=f"第{Statement.objects.count() + 1}号", **typed)
     assert not opened(office, incident).find_class("btn-p")  # a further paper would void the approval
     press(head, incident, "決裁")
-    press(office, incident, "発出して印刷", posts="False")
-    press(office, incident, "送付を登録", way="mail")
+    if Statement.objects.latest("pk").kind == StatementKind.NOTICE:
+        press(office, incident, "発出してPDFを作成")
+        press(office, incident, "送付を登録", way="mail")
+    else:
+        press(office, incident, "発出して送付を登録", posts="False", means="mail")
     return Statement.objects.latest("pk")
 
 
@@ -225,7 +228,7 @@ def test_a_preview_and_a_refusal_write_nothing_and_keep_what_was_typed(people):
 def test_issuing_registers_no_sending_unless_the_user_says_so(people):
     office, incident = people[0], leak()
     press(office, incident, "保存して確認", number="第1号")
-    press(office, incident, "発出して印刷")
+    press(office, incident, "発出してPDFを作成")
     assert (incident.tellings.count(), len(duties_of(Incident.objects.get(), TODAY).running)) == (0, 2)
     press(office, incident, "送付を登録", way="form")
     assert (incident.tellings.count(), len(duties_of(Incident.objects.get(), TODAY).running)) == (1, 1)

@@ -40,7 +40,6 @@ def test_a_report_that_has_left_begins_with_its_day_and_tells_nothing_later(peop
     assert "までの日に" in office.post(url, served | {"sent_on": TODAY + timedelta(days=1)}).text
     assert "より前には" in office.post(url, served | {"sent_on": TODAY - timedelta(days=9)}).text
     assert office.post(url, served | {"sent_on": EARLIER}).status_code == 303
-    press(office, incident, "保存して確認", number="第1号", text_finder="受信者")
     assert "送付した内容として保管します" in words(opened(office, incident))
     press(office, incident, "送付済みとして登録")
 

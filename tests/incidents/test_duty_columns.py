@@ -5,10 +5,15 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from incidents.models import StatementKind
+from incidents.duties.services.duties import answer_duties
+from incidents.duties.standing import duties_of
+from incidents.models import DutyReply, StatementKind
+from nerima_core.common.breach_rules import Law
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
-from tests.incidents.factories import answered, known, sent
+from tests.incidents.factories import answered, edited, known, sent
 from tests.incidents.pages import signed_in
+from tests.incidents.test_laws_by_body import assembly, clinic
 
 pytestmark = [pytest.mark.django_db, pytest.mark.both_engines]
 DAY = date(2024, 5, 13)
@@ -31,3 +36,16 @@ def test_the_list_tells_what_was_owed_and_what_was_sent():
         "必要": ["報告が必要（未報告）", "通知が必要（未通知）"],
         "済": ["報告済", "通知が必要（未通知）"],
     }
+
+
+def test_no_report_is_needed_only_once_every_criterion_of_the_incidents_own_laws_is_denied():
+    incident = known(title="一部")
+    incident = edited(incident, "2名分", departments=f"{incident.department.name}、{clinic().name}")
+    heads = [question.head for question in duties_of(incident, DAY).questions]
+    assert {head.law for head in heads} == set(Law)
+    denied = {head.code: (DutyReply.NO, "確かめたため") for head in heads if head.law != Law.MEDICAL}
+    answer_duties(incident, answers=denied, lock=incident.lock, on=DAY, actor=SYSTEM)
+    answered(known(title="議会", department=assembly()), DAY)
+    query = {"columns": ["委員会への報告"], "format": "json"}
+    rows = signed_in(Role.OFFICE).get(reverse("incident_list"), query).json()["rows"]
+    assert dict(map(dict.values, rows)) == {"一部": "未確認", "議会": "報告不要"}

@@ -163,15 +163,14 @@ def test_the_office_marks_a_blank_as_under_investigation_until_it_is_known(peopl
     assert written(office, report, investigated_cause="on", text_cause="確認不足")["cause"] == "確認不足"
 
 
-def test_a_reports_type_and_publication_are_choices_that_give_way_to_what_is_stored(people):
+def test_a_reports_publication_is_a_choice_that_gives_way_to_what_is_stored(people):
     office = people[0]
     incident = leak()
     report = draft(incident, FINAL)
     form = form_of(office, page("complete_statement", report))
-    assert form.inputs["text_report_type"].value == "新規・確報（速報を兼ねる）"
     assert form.inputs["text_publication"].value == ""
-    said = written(office, report, text_report_type="続報・確報", text_publication="公表する予定")
-    assert (said["report_type"], said["publication"]) == ("続報・確報", "公表する予定")
+    said = written(office, report, text_publication="公表する予定")
+    assert (said["report_type"], said["publication"]) == ("新規・確報（速報を兼ねる）", "公表する予定")
     Incident.objects.get().store_as(SYSTEM, action="publish_incident", publication="at_once", published_on=str(TODAY))
     assert written(office, report)["publication"].startswith(f"公表済み（{format_date(TODAY)}")
 

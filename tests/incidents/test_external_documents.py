@@ -139,7 +139,7 @@ def test_a_letter_to_a_guardian_can_be_sent_as_it_is(officer):
     user = at_desk(officer, letter)
     assert not user.page.root.xpath("//input[@name='addressee'][@checked]")
     user.click("保存して確認", status=422, number="第1号")
-    user.click("保存して確認", addressee="保護者の皆様").click("発出して印刷")
+    user.click("保存して確認", addressee="保護者の皆様").click("発出してPDFを作成")
     printed = lines(letter)
     assert "保護者の皆様" in printed
     assert "個人情報の取扱いに関するお詫びとお知らせ" in printed
@@ -295,7 +295,7 @@ def test_what_a_paper_adds_is_checked_for_names_when_it_is_issued(officer):
     reworded(release, response="例示保育園で説明会を開きます。")
     with refused(LooksLikeName, match="例示保育園"):
         issued(release, TODAY)
-    at_desk(officer, release).click("発出して印刷", names_checked=True)
+    at_desk(officer, release).click("発出してPDFを作成", names_checked=True)
     assert fresh(release).issued_on == TODAY
 
 
@@ -308,7 +308,7 @@ def test_a_letter_that_has_left_is_recorded_with_its_words_whatever_has_changed(
         confirm(incident, cause="設定を誤っていました。")
     user = DeskUser(officer)
     user.page = user.open(page("issue_statement", letter))
-    assert "発出して印刷" not in user.text
+    assert "発出してPDFを作成" not in user.text
     label = "この文面のまま" if is_confirmed_again else "送付済みとして登録"
     user.click("既に送付した書類を登録").click(label, sent_on=str(EARLIER), means="letter")
     letter = fresh(letter)

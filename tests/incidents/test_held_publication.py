@@ -62,7 +62,7 @@ def test_a_publication_held_for_a_persons_safety_comes_up_again_after_the_closin
     desk.visit(incident).click("決定", status=422).click("決定", publication="at_once")
     desk.click("対応中に戻してプレスリリースを作成").click("保存して確認")
     assert not is_public(client, incident)
-    desk.click("発出して印刷", posts="False").click("送付を登録", way="web")
+    desk.click("発出してPDFを作成", posts="False").click("送付を登録", way="web")
 
     incident.refresh_from_db()
     assert (incident.published_on.start, is_public(client, incident)) == (review_on, True)
@@ -87,7 +87,7 @@ def test_during_a_hold_no_release_goes_out_and_the_commission_reads_that_it_is_h
 def test_a_release_that_is_announced_later_publishes_the_incident_then(officer, client):
     incident = reported_and_notified()
     desk = DeskUser(officer).visit(incident).click("「直ちに公表」に決定").click("保存して確認")
-    desk.click("発出して印刷", posts="True")
+    desk.click("発出してPDFを作成", posts="True")
     assert not is_public(client, incident)
     assert "公表ページにも掲載" in desk.text
     dispatch = dispatch_of(incident.statements.latest("pk"))

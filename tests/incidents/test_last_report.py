@@ -91,7 +91,7 @@ def test_a_cancelled_incident_withdraws_its_report_and_writes_nothing_else(offic
     for refusal in (lambda: drafted(incident, NOTICE), lambda: drafted(incident, FINAL, "mynumber")):
         with refused(DomainError, match="取下げのみ"):
             refusal()
-    assert press(office, incident, "確報を作成")["Location"].startswith(f"{incident.get_absolute_url()}?paper=")
+    assert press(office, incident, "取下げを作成")["Location"].startswith(f"{incident.get_absolute_url()}?paper=")
     final = Statement.objects.get(kind=FINAL)
     url = page("complete_statement", final)
     given = boxes(office, url)
@@ -123,7 +123,7 @@ def test_a_cancelled_report_has_still_left_unless_its_sending_was_a_false_entry(
     office.post(url, {"reason": "誤り"})
     assert [label for label, _ in owed(incident)] == ["確報"]
     incident = cancel_incident(incident, reason="庁内で見つかったため", actor=SYSTEM)
-    press(office, incident, "確報を作成")
+    press(office, incident, "取下げを作成")
     final = issued(complete(Statement.objects.get(kind=FINAL)), TODAY, facts_checked=True)
     assert (texts(final)["report_type"][:5], owed(incident)) == ("続報・確報", [])
     cancel_dispatch(dispatch_of(final), reason="誤り", on=TODAY, actor=SYSTEM)

@@ -82,7 +82,7 @@ def test_a_count_that_grows_is_notified_and_reported_again_before_closing(office
     assert untold in asked.note
     assert untold in office.get(tab_url(incident, "duties")).text
     sent(incident, NOTICE, TODAY)
-    assert step(office, incident).button.label == "確報を作成"
+    assert step(office, incident).button.label == "続報を作成"
     sent(incident, FINAL, TODAY, law="act")
     assert duties(incident).open_points == []
 

@@ -57,7 +57,6 @@ def test_the_office_is_led_from_its_contact_and_the_final_report_is_then_not_the
     url = contact(office, incident, "prompt")["Location"]
     assert running() == [("act", "速報"), ("act", "確報")]
     assert office.post(url, boxes(office, url)).status_code == 303
-    press(office, incident, "保存して確認", number="第1号", text_finder="受信者")
     press(office, incident, "送付済みとして登録")
     assert (Statement.objects.get().sent_on, running()) == (EARLIER, [("act", "確報")])
     assert lines(incident) == [("prompt", EARLIER)]
@@ -85,7 +84,7 @@ def test_a_departments_final_report_counts_once_the_office_enters_it_and_a_chang
     if mode == Mode.RECORDED:
         record_approval(dispatch, approved_on=TODAY, approver="課長", on=TODAY, actor=SYSTEM)
     change(incident, "160名分")
-    assert listed(office, incident)[f"個人情報保護委員会への続報（{Law.ACT.label}）"].button.label == "確報を作成"
+    assert listed(office, incident)[f"個人情報保護委員会への続報（{Law.ACT.label}）"].button.label == "続報を作成"
     url = contact(office, incident, "final", TODAY)["Location"]
     enter(office, url)
     assert duties_of(Incident.objects.get(), TODAY).follow_ups == []

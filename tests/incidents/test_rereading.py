@@ -213,8 +213,8 @@ class TestReport:
         final = report(incident, FINAL)
         papers.approved(final, desk, TODAY)
         assert explanation_status(changed(incident, channel="medium")).needs_review  # No report prints the channel.
-        clerk = at(DeskUser(desk.clerk), "issue_statement", final).click("発出して印刷", status=422)
-        clerk.click("発出して印刷", reread=True)
+        clerk = at(DeskUser(desk.clerk), "issue_statement", final).click("発出してPDFを作成", status=422)
+        clerk.click("発出してPDFを作成", reread=True)
         final.refresh_from_db()
         assert final.status == PaperStatus.ISSUED
 

@@ -132,7 +132,7 @@ IN_REPORT = Fields(
         INTERNAL: "title kind department channel payment_means office_knew_on filed_on reported_on owes_publication "
         "owes_updates cause_code identifiability loss_record_kept activity personal_file provision ended_on "
         "exemption_decided_on closed_under is_serious serious_reason serious_ground publication_ground cancel_reason "
-        "dismissed_knowing_on related_to hold_reason item_additions item_removals",
+        "dismissed_knowing_on related_to hold_reason item_additions item_removals subcontract_consent",
     },
     steers={
         "it decides whether and in which state the incident is public": "status publication "

@@ -11,7 +11,7 @@ from incidents.cases import sharing
 from incidents.cases.forms.contractors import add_company_field
 from incidents.cases.forms.counts import CountField
 from incidents.cases.forms.date_corrections import MovedDaysForm
-from incidents.cases.forms.facts import OPEN_QUESTIONS, UNKNOWN, IncidentForm, day_box
+from incidents.cases.forms.facts import OPEN_QUESTIONS, UNKNOWN, IncidentForm, past_day_box
 from incidents.cases.forms.first_contact import FirstContactForm
 from incidents.cases.forms.items import ANSWER, ItemsForm
 from incidents.cases.organs import added_from_other_organ, organ_of
@@ -174,8 +174,8 @@ class EditIncidentForm(MovedDaysForm, ItemsForm, IncidentForm):
 
     opens_all = True
 
-    office_knew_on = day_box(localize_lazy("情報公開課が知った日"))
-    reported_on = day_box(
+    office_knew_on = past_day_box(localize_lazy("情報公開課が知った日"))
+    reported_on = past_day_box(
         localize_lazy("区の外へ報告した日"), help_text="議会の委員会など。速報・確報の送付日は自動で入ります。"
     )
     departments = textarea_field(

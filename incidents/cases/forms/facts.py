@@ -28,12 +28,14 @@ from incidents.publication import told
 from nerima_core.common.fields import PartialDateFormField
 from nerima_core.common.municipality import localize_lazy
 from nerima_core.common.validators import long_text
+from nerima_core.common.values import Read
 from nerima_core.common.values.dates import Around
 from nerima_core.common.wareki import PartialDate, Precision, era_of
 from nerima_core.organization.feature_fields import hide_links
 from nerima_core.web.forms import ECHO, textarea_field
 
 IS_REPORTED = "個人情報保護委員会への報告にも記載します。氏名や内部のメモは入力しないでください。"
+ONE_DAY = "one_day"  # query parameter of the echo: the field takes neither a range nor 不明
 NOT_KNOWN = ("", "（未確認）")
 STATE = (*HARMS, "recovery", "recovery_note", "secondary_damage", "secondary_damage_note")  # what became of the data
 UNKNOWN = "unknown"  # of a radio button, which would open chosen if its value were empty
@@ -56,7 +58,19 @@ _EXAMPLES = {
 }
 
 
-class OccurrenceField(PartialDateFormField):
+class PastDayField(PartialDateFormField):
+    """A day, a month or a year that is not after today."""
+
+    def read(self, text: str) -> Read[PartialDate]:
+        """Parse the text. The form and the echo both call this, so they refuse the same days."""
+        found = super().read(text)
+        today = timezone.localdate()
+        if occurrence.is_after(found.value, today):
+            raise forms.ValidationError(occurrence.not_yet_message(found.value, today))
+        return found
+
+
+class OccurrenceField(PastDayField):
     """発生日: a date, a range, or 不明."""
 
     def parse(self, text: str, around: Around) -> PartialDate:
@@ -83,6 +97,12 @@ class OccurrenceField(PartialDateFormField):
 def day_box(label: str, *, required: bool = False, help_text: str = "") -> PartialDateFormField:
     """A day, a month or a year, with an echo of what was understood."""
     return PartialDateFormField(label=label, required=required, help_text=help_text, widget=forms.TextInput(attrs=ECHO))
+
+
+def past_day_box(label: str, *, help_text: str = "") -> PastDayField:
+    """Return an optional field for a day on which something has already happened, with its echo."""
+    echo = ECHO | {"data-date-echo": reverse_lazy("occurrence_echo", query={ONE_DAY: 1})}
+    return PastDayField(label=label, required=False, help_text=help_text, widget=forms.TextInput(attrs=echo))
 
 
 def choice(label: str, choices: type, **options: Any) -> forms.ChoiceField:
@@ -117,13 +137,13 @@ class IncidentForm(CountForm):
         widget=forms.TextInput(attrs={"data-date-echo": reverse_lazy("occurrence_echo")}),
         help_text="判明している範囲で入力します。例：令和3年11月30日、令和3年11月、令和3年5月～7月、不明",
     )
-    noticed_on = day_box(
+    noticed_on = past_day_box(
         "発覚日",
         help_text=localize_lazy(
             "区または委託先などが最初に事態を知った日。区直営の事故では、報告期限をこの日から数えます。"
         ),
     )
-    department_knew_on = day_box(
+    department_knew_on = past_day_box(
         "所管課が知った日", help_text="委託先などの事故では、連絡を受けた日。報告期限は、この日から数えます。"
     )
     summary = textarea_field(

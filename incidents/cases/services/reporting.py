@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from incidents import occurrence
 from incidents.cases.alerts import alert_it, alert_office
-from incidents.cases.contractors import contract_of, require_one_company
+from incidents.cases.contractors import contract_of, owes_consent_check, require_one_company
 from incidents.cases.figure_type import Figure
 from incidents.cases.services.items import count_item_change
 from incidents.cases.services.measures import edit_measure, edit_measures
@@ -22,7 +22,7 @@ from incidents.duties.services.tellings import edit_tellings
 from incidents.duties.standing import duties_of
 from incidents.follow_up_notices.updates import cancellation_updates, paper_updates
 from incidents.models import Counted, Incident, IncidentStatus, Recipient, SpreadStatus
-from incidents.models.choices import Harm
+from incidents.models.choices import Harm, SubcontractConsent
 from incidents.public_explanation.open_investigations import undecided_parts
 from incidents.public_explanation.rewording import accept_reworded_fields
 from incidents.public_explanation.status import explanation_status
@@ -30,7 +30,7 @@ from incidents.publication.publishing import policy_on
 from incidents.publication.services.postings import take_down_outdated
 from incidents.statements.joint_releases import statements_about
 from incidents.timeline.services import move_days
-from nerima_core.common.wareki import BLANK, PartialDate, format_date
+from nerima_core.common.wareki import BLANK, PartialDate
 from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
@@ -174,6 +174,8 @@ def close_incident(
     under_investigation = undecided_parts(incident, explanation_status(incident), on)
     incident.owes_updates = bool(under_investigation or paper_updates(incident, duties))
     incident.status, incident.closed_under = IncidentStatus.CLOSED, ",".join(duties.scope.laws)
+    if owes_consent_check(incident):
+        incident.subcontract_consent = SubcontractConsent.OPEN
     incident.owes_publication = not incident.publication and policy_on(on) is not None
     return incident.store_as(actor, action="close_incident", reason=reason, ended_on=on)
 
@@ -241,7 +243,6 @@ def _check(incident: Incident, on: date) -> None:
     """Raise ValidationError for what the table refuses, and for days after `on`: nobody knows them yet."""
     days = [(name, getattr(incident, name)) for name in EDITABLE if name.endswith("_on")]
     if coming := {name: day for name, day in days if occurrence.is_after(day, on)}:
-        today = format_date(on)
-        raise ValidationError({name: f"{day.text}は、本日（{today}）より後です。" for name, day in coming.items()})
+        raise ValidationError({name: occurrence.not_yet_message(day, on) for name, day in coming.items()})
     require_one_company(incident)
     incident.full_clean()

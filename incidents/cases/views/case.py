@@ -36,11 +36,14 @@ from incidents.statements.views import statements_panel
 from incidents.timeline.views import timeline_panel
 from nerima_core.common import fiscal_year
 from nerima_core.dispatches.history_entries import dispatch_entries
+from nerima_core.dispatches.steps import UNDER_WAY
 from nerima_core.history import changes
 from nerima_core.organization import rules
 from nerima_core.organization.models import Role, User
 from nerima_core.web.forms import ReasonForm
+from nerima_core.web.routes import Route
 from nerima_core.web.service_views import ActionView
+from nerima_core.web.steps import current_step
 
 _ACTIONS = [
     "send_new_facts", "review_new_facts", "waive_update",
@@ -48,7 +51,7 @@ _ACTIONS = [
     "edit_tellings", "edit_measures", "answer_duties", "exempt_notice", "open_spread", "settle_severity",
     "draft_statement", "decide_publication", "publish_incident", "undo_incident_acceptance",
     "undo_incident_cancellation", "confirm_account", "limit_added_items",
-    "report_related_incident", "link_related_incident", "review_knowing_day",
+    "report_related_incident", "link_related_incident", "review_knowing_day", "check_subcontract",
 ]  # fmt: skip
 _TABS = {
     "steps": "対応状況",
@@ -119,6 +122,30 @@ def case_context(request: HttpRequest, incident: Incident) -> dict[str, Any]:
     return context
 
 
+def explanation_url_if_next(request: HttpRequest, pk: int) -> str:
+    """Return the URL of the public explanation (対外説明) if it is the next step and no document is under way."""
+    progress = case_context(request, INCIDENTS.get(pk=pk)).get("progress")
+    if progress is None or any(row.stage in UNDER_WAY for row in progress.statements):
+        return ""
+    step = current_step(progress.steps())
+    url = step.button.url if step and step.button else ""
+    return url if url and Route.of(url).name == "confirm_account" else ""
+
+
+class NewCountsView(IncidentFormView):
+    """A form that can change the counts. A new count leads on to the public explanation, if that is to be reviewed."""
+
+    has_new_counts = False
+
+    def perform(self, form: Any) -> Any:
+        self.has_new_counts = form.has_new_counts
+        return super().perform(form)
+
+    def get_next_url(self, result: Incident) -> Any:
+        leads_on = self.has_new_counts and not self.route  # the incident's page leads on by itself
+        return (leads_on and explanation_url_if_next(self.request, result.pk)) or result
+
+
 def _size(incident: Any) -> str:
     """Return the one figure of the heading: the persons, or else what was counted first."""
     total = total_persons(incident.counts)
@@ -162,7 +189,7 @@ class ReportIncidentView(IncidentFormView):
         return {"actor": self.user, "may_accept": rules.may(self.user, "accept_incident")}
 
 
-class EditIncidentView(IncidentFormView):
+class EditIncidentView(NewCountsView):
     form_class = EditIncidentForm
     service = services.edit_incident
     heading = "事故の編集"

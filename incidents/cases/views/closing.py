@@ -2,6 +2,9 @@
 
 from typing import Any
 
+from django.urls import reverse
+
+from incidents.cases.contractors import owes_consent_check
 from incidents.cases.forms.measures import CloseIncidentForm
 from incidents.cases.open_commitments import Commitment, open_commitments_of
 from incidents.cases.services import reporting
@@ -31,6 +34,9 @@ class CloseIncidentView(IncidentFormView):
             promises.append(
                 Commitment(f"{describe_parts(parts)}の見直し", "", None, "見直し", explanation_url(self.object))
             )
+        if owes_consent_check(self.object):
+            url = reverse("check_subcontract", args=[self.object.pk])
+            promises.append(Commitment(f"再委託の承諾の確認（{self.object.actor_words}）", "", None, "確認", url))
         papers = readable_statements(self.object, self.user)
         for row in papers.with_dispatch().filter(dispatch_stage__in=UNDER_WAY):
             step = "送付" if row.issued_on else "発出（終了後に発出するには、対応中に戻す必要があります）"

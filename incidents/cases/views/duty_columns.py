@@ -6,13 +6,13 @@ They read the recorded answers and what was sent. An incident whose duty nobody 
 from datetime import date
 
 from django.db.models import Case, CharField, Exists, F, OuterRef, Q, Subquery, Value, When
-from django.db.models.lookups import GreaterThanOrEqual
 
-from incidents.models import DutyAnswer, DutyReply, IncidentStatus, LeakPolicy, Reach, Statement, StatementKind, Telling
+from incidents.duties.standing import duties_of_all
+from incidents.models import DutyAnswer, DutyReply, Incident, IncidentStatus, Reach, Statement, StatementKind, Telling
 from incidents.models.statements import LEAK_REPORTS
 from incidents.models.tellings import Audience
 from nerima_core.common.breach_rules import REPORT_CRITERIA, Law
-from nerima_core.common.expressions import CountOf
+from nerima_core.common.request_cache import request_cached
 from nerima_core.web.columns import UNKNOWN_LABEL, Column, ColumnKind, extra_column
 
 _GROUP = "対応"
@@ -35,7 +35,6 @@ _FIRST_DAY = min(head.first for head in REPORT_CRITERIA).isoformat()
 _KNOWN_BEFORE_THE_LAW = Q(noticed_on__end__gt="", noticed_on__end__lt=_FIRST_DAY) | Q(
     department_knew_on__end__gt="", department_knew_on__end__lt=_FIRST_DAY
 )
-_USUAL_HEADS = sum(head.law != Law.MEDICAL and not head.by_ordinance for head in REPORT_CRITERIA)
 _LAW_OF_HEAD = Case(
     *(When(head__in=[head.code for head in REPORT_CRITERIA if head.law == law], then=Value(law.value)) for law in Law)
 )
@@ -94,12 +93,24 @@ def _notice_status(day: date) -> Case:
 
 def _meets_no_criterion(day: date) -> Q:
     """Return the condition that every criterion was denied. An incident cannot be closed with one unanswered."""
+    return (_was_closed(day) & _has_only_denials(day)) | Q(pk__in=_judged_in_full(day))
+
+
+def _was_closed(day: date) -> Q:
+    return Q(status=IncidentStatus.CLOSED) & ~Q(ended_on__gt=day)
+
+
+def _has_only_denials(day: date) -> Q:
     answers = DutyAnswer.objects.filter(incident=OuterRef("pk"), answered_on__lte=day)
-    has_local_head = Exists(LeakPolicy.objects.as_of(day).filter(names_ordinance_care=True))
-    asked = Case(
-        When(status=IncidentStatus.CLOSED, then=1), When(has_local_head, then=_USUAL_HEADS + 1), default=_USUAL_HEADS
-    )
-    return Q(GreaterThanOrEqual(CountOf(answers), asked), ~Exists(answers.exclude(reply=DutyReply.NO)))
+    return Q(Exists(answers), ~Exists(answers.exclude(reply=DutyReply.NO)))
+
+
+@request_cached
+def _judged_in_full(day: date) -> list[int]:
+    """Return the keys of the incidents under way on `day` for which every criterion that they are asked was denied."""
+    incidents = list(Incident.objects.filter(~_was_closed(day), ~_CANCELLED, _has_only_denials(day)))
+    judged = zip(incidents, duties_of_all(incidents, day), strict=True) if incidents else ()
+    return [incident.pk for incident, duties in judged if duties.questions and not duties.undecided]
 
 
 def _first_match(**conditions: object) -> Case:

@@ -126,7 +126,7 @@ class IssueMixin(ServiceFormView):
     def issue_label(self) -> str:
         if self.has_left:
             return "送付済みとして登録" if self.standing.kind.ways else self.submit_label
-        return f"{self.submit_label}して印刷" if self.prints else self.submit_label
+        return f"{self.submit_label}してPDFを作成" if self.prints else self.submit_label
 
     def get_form(self, form_class: Any = None) -> Any:
         form = self._with_issue_fields(super().get_form(form_class))
@@ -151,6 +151,8 @@ class IssueMixin(ServiceFormView):
             form.fields = {NUMBER: number_field(standing.kind, self.object, standing.options)} | form.fields
         if self.has_left and ways:
             form.fields = already_sent_fields(ways) | form.fields
+            if stored := standing.dispatch.options.get("sent_on"):
+                form.initial["sent_on"] = date.fromisoformat(stored)
         if standing.may_record:
             form.fields |= approval_fields(required=False, help_text=self._approval_help())
             self._offer_joint_approval(form)

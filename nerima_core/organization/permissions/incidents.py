@@ -36,6 +36,7 @@ INCIDENTS: dict[str, Rule] = {
     "report_related_incident": Rule("他の実施機関の事故の登録", office(*_STANDING), reverse="cancel_incident"),
     "link_related_incident": Rule("他の実施機関の事故との関連付け", office(*_STANDING), only=EDITS),
     "review_knowing_day": Rule("事故の起算日の確認", office(REPORTED, OPEN), only=EDITS),
+    "check_subcontract": Rule("再委託の承諾の確認", office(OPEN, CLOSED), only=EDITS),
     "occurrence_echo": page("発生日の読み取り", *DEPARTMENT, Role.OFFICE),
     "edit_incident": Rule(
         "事故の編集", {Role.CLERK: own(REPORTED), Role.HEAD: own(REPORTED), **office(REPORTED, OPEN)}, only=EDITS

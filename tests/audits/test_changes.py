@@ -146,7 +146,10 @@ def test_codes_are_named_on_the_page_and_stay_in_the_stored_values_and_the_file(
     exported = auditor.get(LIST, {"register": "councils.meeting", "export": "csv-utf8"})
     stored, _, named = read_table("a.csv", exported.content).rows[-1].cells[7:10]
     assert "回の数え方：空欄 → term:7" in stored
-    assert named == stored.replace("term:7", "第7期")
+    internal = ("移動した項目の表示", "次第へのページの記載", "次第の並べ替え回数")
+    assert [label for label in internal if label in stored] == list(internal)
+    expected = stored.replace("term:7", "第7期").splitlines()
+    assert named.splitlines() == [line for line in expected if not line.startswith(internal)]
 
 
 def test_a_layouts_change_is_shown_text_by_text_and_an_unknown_code_as_it_is():

@@ -29,7 +29,8 @@ def is_internal(register: str, label: str, before: str, after: str) -> bool:
     if field is None:
         return False
     model: Any = field.model
-    if field.name in model.BOOKKEEPING or (field.name in _INTERNAL and not field.editable):
+    is_listed = field.name in _INTERNAL and not field.editable
+    if is_listed or field.name in model.BOOKKEEPING or field.name.endswith("_lock"):
         return True
     return not before and (field.name == "position" or (not field.editable and after in _UNSET))
 

@@ -31,6 +31,7 @@ from incidents.models import (
     TimelineEvent,
     YearlyTable,
 )
+from incidents.models.choices import SubcontractConsent
 from incidents.publication.publishing import overtaken, periods, policy_on, suggestion, unpublished
 from incidents.simple_cases.conditions import looks_plain
 from nerima_core.common.publication import awaits_upload
@@ -148,6 +149,21 @@ class IncidentsToClose(Incidents):
         """
         deadlines = shared_duties(self, [row])[row].deadlines if row.is_reportable else ()
         return replace(super().task(row), not_before=max((deadline.last for deadline in deadlines), default=None))
+
+
+@register
+class ConsentsToCheck(Incidents):
+    code = "subcontract_consents"
+    title = "再委託の承諾が未確認の事故"
+    order = 17
+    verb = "再委託の承諾を確認する"
+    button = "確認"
+    form = "check_subcontract"
+    assumed_days = 30
+    actions = ("check_subcontract",)
+    announces_arrival = False
+    queryset = Incident.objects.filter(status=IncidentStatus.CLOSED, subcontract_consent=SubcontractConsent.OPEN)
+    arose = "ended_on"
 
 
 @register

@@ -59,8 +59,20 @@ class PapersToApprove(Dispatches):
     def own_rows(self) -> QuerySet:
         return super().own_rows().exclude(requested_by=self.user)
 
+    def read(self, rows: QuerySet) -> QuerySet:
+        return super().read(rows.annotate(has_followers=Exists(Dispatch.objects.filter(lead=OuterRef("pk")))))
+
+    def tasks(self, items: list[Any]) -> list[Task]:
+        leads = [row.pk for row in items if row.has_followers]
+        followers = Dispatch.objects.to_approve().filter(FOLLOWS_LEAD, lead__in=leads).order_by("pk")
+        self.followers = list(followers.values_list("lead", "title")) if leads else []
+        return super().tasks(items)
+
     def task_of(self, row: Dispatch, mark: str) -> Task:
-        parts = [mark, f"起案：{row.requested_by}" if row.requested_by else "", "発出済（事後決裁）" * row.is_in_force]
+        # A title is the document's name followed by its case, which the task already names.
+        others = "、".join(title.partition("　")[0] for lead, title in self.followers if lead == row.pk)
+        parts = [mark, others and f"併せて決裁：{others}"]
+        parts += [f"起案：{row.requested_by}" if row.requested_by else "", "発出済（事後決裁）" * row.is_in_force]
         url = kinds.of(row).desk_url(row) or reverse("approve_dispatch", args=[row.pk])
         return Task(
             row.title, url, "　".join(filter(None, parts)), ("awaiting_head", "決裁待ち"), key=approval_key(row.pk)

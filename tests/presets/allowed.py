@@ -128,9 +128,9 @@ OWN_ACTS = {
 
 # {why a choice may be made beforehand: {route: its fields}}
 PRESETS = {
-    "a report's type, its harm, its publication and its changed values follow from what is stored": dict.fromkeys(
+    "a report's harm, its publication and its changed values follow from what is stored": dict.fromkeys(
         ("complete_statement", "draft_statement", "issue_statement"),
-        "fact_leakage text_publication text_report_type",
+        "fact_leakage text_publication",
     ),
     "it shows what somebody has entered before": {
         "answer_activity": "collected_from has_sensitive item_kinds",

@@ -316,6 +316,12 @@ def closed_with_a_measure(w):
 
 
 @start(incidents.answered)
+def closed_without_consent_check(w):
+    closed = close_incident(w.incident, on=DAY, actor=w.office)
+    closed.store_as(SYSTEM, action="close_incident", subcontract_consent="open")
+
+
+@start(incidents.answered)
 def closed_with_a_draft(w):
     cases.confirmed(w.incident, DAY)
     given = {"kind": StatementKind.PRESS_RELEASE, "law": "", "paper_day": DAY}
@@ -369,6 +375,7 @@ INCIDENTS = [
     ),
     Case("incidents.NewFactsToReview", new_fact_sent, "office"),
     Case("incidents.IncidentsToClose", ready_to_close, "office"),
+    Case("incidents.ConsentsToCheck", closed_without_consent_check, "office", typed={"consent": "given"}),
     Case("incidents.LeftoverDrafts", closed_with_a_draft, "office"),
     Case("incidents.UpdatesOwed", publication_outdated, "office", typed={"reason": REASON}),
     Case("incidents.UpdatesOwed", account_outdated, "office"),

@@ -40,11 +40,12 @@ from nerima_core.history.models import TrackedModel
 from nerima_core.organization.models import Role
 from nerima_core.web.tasks import Calendar, Priority, Task, TaskSource, department_names, register
 from nerima_core.web.tasks.keys import case_key_of
-from nerima_core.web.tasks.start_dates import first_of, first_written, last_written, latest
+from nerima_core.web.tasks.start_dates import first_of, first_written, last_changed, last_written, latest
 
 __all__ = ["ReportsOwed", "UpdatesOwed"]  # importing them registers them
 
 _UNREAD = TimelineEvent.objects.in_use().filter(is_unread=True)
+_YES = DutyAnswer.history.filter(incident=OuterRef("pk"), reply=DutyReply.YES)
 _SPREADS = Calendar("spreads", "横展開の照会", 90)
 
 
@@ -68,6 +69,7 @@ class IncidentsToAccept(Incidents):
     verb = "事故の報告を受け付ける"
     actions = ("accept_incident",)
     list_url = reverse_lazy("incident_list", query={"status": IncidentStatus.REPORTED})
+    arose = last_changed(Incident, "status")
     has_further_steps = True
 
     def tasks(self, items: list[Incident]) -> list[Task]:
@@ -131,6 +133,7 @@ class IncidentsToClose(Incidents):
     button = "終了へ進む"
     assumed_days = 30
     actions, list_url = ("close_incident",), reverse_lazy("incident_list", query={"status": IncidentStatus.OPEN})
+    arose = last_changed(Incident, "status")
     is_last_step = True
     has_further_steps = True
 
@@ -275,7 +278,9 @@ class PublicationsToDo(TaskSource):
 
     def read(self, rows: QuerySet) -> list[tuple[Incident, Task]]:
         applying = DutyAnswer.objects.filter(incident=OuterRef("pk"), reply=DutyReply.YES)
-        cases, policy = list(super().read(rows.annotate(has_heads=Exists(applying)))), policy_on(self.day)
+        rows = rows.annotate(has_heads=Exists(applying), judged_at=first_of(_YES), changed_at=last_written(Incident))
+        cases = list(super().read(rows))
+        policy = policy_on(self.day)
         judged = [case for case in cases if policy and (case.has_heads or case.status != IncidentStatus.CLOSED)]
         duties = shared_duties(self, judged)
         last = periods(self.day, policy.batch_months if policy else 6)[0].last
@@ -290,6 +295,8 @@ class PublicationsToDo(TaskSource):
             if case.publication == Publication.AT_ONCE:
                 task = self.line(case)
             elif told and told.way != Publication.BATCH:
+                # The policy asks for it from the judgement, or until then from the change that made one necessary.
+                since = latest(since, case.judged_at if told.way else case.changed_at)
                 task = self.line(case, detail="基準では「直ちに公表」", since=since, **decide)
             elif case.publication:
                 task = self.line(case, detail="まとめて公表", step_url=reverse("publish_batch"), is_awaited=is_early)

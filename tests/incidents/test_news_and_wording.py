@@ -173,7 +173,7 @@ def test_a_replaced_measure_is_listed_in_the_final_report(office):
     assert "・再発防止策：ファクスをやめる。（前回の措置を変更）" in texts(report(incident, FINAL))["changes"]
 
 
-@pytest.mark.parametrize("code", ["incident_updates"])
+@pytest.mark.parametrize("code", ["incident_updates", "incidents_to_close", "publications"])
 def test_a_task_counts_from_the_day_on_which_it_arises(office, monkeypatch, code):
     incident = accepted()
     measure = with_measure(incident)

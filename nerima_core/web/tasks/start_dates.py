@@ -4,6 +4,7 @@ from datetime import date, datetime
 from functools import cache
 
 from django.db.models import OuterRef, QuerySet, Subquery
+from django.db.models.functions import Coalesce
 from django.utils import timezone
 
 from nerima_core.history.models import TrackedModel
@@ -17,6 +18,14 @@ def first_written(model: type[TrackedModel], *same: str) -> Subquery:
     """
     trail = model.history.filter(id=OuterRef("pk"), **{name: OuterRef(name) for name in same})
     return first_of(trail)
+
+
+@cache
+def last_changed(model: type[TrackedModel], name: str) -> Subquery:
+    """Return a subquery for when the row's field `name` last got its current value, such as by a reopening."""
+    others = model.history.filter(id=OuterRef(OuterRef("pk"))).exclude(**{name: OuterRef(OuterRef(name))})
+    before = Subquery(others.order_by("-history_id").values("history_id")[:1])
+    return first_of(model.history.filter(id=OuterRef("pk"), history_id__gt=Coalesce(before, 0)))
 
 
 def first_of(trail: QuerySet) -> Subquery:

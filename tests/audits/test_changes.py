@@ -226,6 +226,7 @@ def test_every_json_field_is_named_unless_it_holds_plain_words():
             }:
                 unnamed.add(f"{field.model._meta.label_lower}.{field.name}")
     assert unnamed - set(codes.NAMERS) == {
+        "councils.announcement.checked_texts",
         "disposal.disposalitem.destroyed_files",
         "printing.sheetlayout.wording",
         *(f"exchange.importmatching.{name}" for name in ("columns", "values", "constants")),

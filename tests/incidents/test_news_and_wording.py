@@ -122,7 +122,7 @@ def test_a_cause_that_the_called_persons_lack_stays_owed_after_the_first_version
 def test_one_press_fills_the_empty_parts_and_shows_them(office):
     incident = accepted(data_items="氏名、住所", channel="post")
     with_measure(incident)
-    at_account(office, incident).click("空欄に文案を写す", summary="入力中の文")
+    at_account(office, incident).click("空欄に文案を複写", summary="入力中の文")
     filled = [box(office, name) for name in ("summary", "cause", "measures", "data_items")]
     assert filled == ["入力中の文", "確認不足", MEASURE, "氏名、住所"]
     assert office.page.root.xpath("//details[@open]//textarea[@name='data_items']")

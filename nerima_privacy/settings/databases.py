@@ -58,6 +58,8 @@ def postgresql(url: str, *, pool: bool) -> dict:
     place = {key: options.pop(name, "") for key, name in _PLACE.items()}
     # Over large tables the server would compile a page's statement for seconds, to run it in milliseconds.
     options.setdefault("options", "-c jit=off")
+    # Planning a page's statements takes longer than running them, so a connection prepares those that it repeats.
+    options |= {"server_side_binding": True, "prepare_threshold": 2}
     if pool:
         options = _IMPATIENT | options
         # Seconds: nobody waits longer for a server that is away, and the next one in the queue neither.

@@ -65,7 +65,7 @@ def test_a_database_url_names_every_part():
     given = databases.postgresql("postgresql://w%40rd:p%2Fw@db.example:5433/privacy?sslmode=require", pool=False)
     assert (given["USER"], given["PASSWORD"], given["HOST"], given["PORT"]) == ("w@rd", "p/w", "db.example", "5433")
     assert given["NAME"] == "privacy"
-    assert given["OPTIONS"] == {"sslmode": "require", "options": "-c jit=off"}
+    assert (given["OPTIONS"]["sslmode"], given["OPTIONS"]["options"]) == ("require", "-c jit=off")
 
 
 def test_a_database_url_may_name_a_sockets_folder():

@@ -9,6 +9,7 @@ from nerima_privacy.bench import (
     answers,
     case_page,
     councils,
+    first_homes,
     growth,
     imports,
     incidents,
@@ -60,6 +61,7 @@ def lines(row_count: int, most_rounds: int) -> Iterator[Line]:
         yield from register_changes.change_lines(ward)
         yield from mixed_lists.mixed_list_lines(ward)
         yield from roles.role_lines(ward)
+        yield from first_homes.measure_first_homes(ward)
         yield from searches.search_lines(ward)
         yield from pages.paper_preview_lines(ward)
         yield saves.save_line(ward)

@@ -13,12 +13,15 @@ from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Assignment, Department, Role, User
 from nerima_privacy.bench import redaction, rows
 from nerima_privacy.bench.database import settle
+from registry.activities.models import Activity, ActivityVersion
+from registry.records.models import Proposal
 from tests.disclosures.factories import received, reference
 from tests.disclosures.steps import answered, asked
 from tests.load import PAPER, PASSWORD, REQUESTS, username
 
 # Only an office's first letter asks for these.
 OFFER = {"first_day": 1, "last_day": 30, "opens": "9時", "closes": "17時", "preparation_days": 3, "postage": 110}
+SECTIONS = 60  # 課 with clerks
 # Of twenty people; so whoever starts twenty has every role.
 ROLES = [
     *[Role.OFFICE, Role.IT, Role.SECRETARIAT, Role.AUDITOR, Role.ADMIN],
@@ -30,11 +33,12 @@ ROLES = [
 def fill(people: int, records: int, requests: int, folder: str) -> None:
     """Everything into an empty database with all tables; production refuses the demo ward's own users."""
     rows.load()
-    rows.add(records)
+    sections = _add_sections()
+    _add_rows(records, sections)
     for user in User.objects.all():
         user.set_unusable_password()
         user.save(update_fields=["password"])
-    _add_people(people)
+    _add_people(people, sections)
     Path(folder, PAPER).write_bytes(redaction.document(redaction.PAGES))
     reference(ExecutionPolicy, **OFFER)
     Path(folder, REQUESTS).write_text("\n".join(_request().get_absolute_url() for _ in range(requests)))
@@ -59,11 +63,42 @@ def _request() -> DisclosureRequest:
     return case
 
 
-def _add_people(count: int) -> None:
-    """They share the departments in which the demo ward has their role, and one hash, which takes a while to make."""
+def _add_sections() -> list[int]:
+    """Add 課 beside those in which the demo ward has clerks, and return the primary keys of all `SECTIONS`."""
+    staffed = list(Department.objects.filter(assignments__role=Role.CLERK).order_by("pk").distinct())
+    first = staffed[0]
+    added = [
+        Department(kind=first.kind, parent=first.parent, name=f"見本第{number}課", head_title=f"見本第{number}課長")
+        for number in range(len(staffed), SECTIONS)
+    ]
+    bulk.create_all_as(added, SYSTEM, action="edit_organization")
+    return [section.pk for section in (*staffed, *added)]
+
+
+def _add_rows(count: int, sections: list[int]) -> None:
+    """Add the bench's rows, and deal each activity with the proposal of its records to one of the 課."""
+    last_activity, last_proposal = (model.objects.latest("pk").pk for model in (Activity, Proposal))
+    rows.add(count)
+    versions = list(ActivityVersion.objects.filter(activity__gt=last_activity))
+    proposals = list(Proposal.objects.filter(pk__gt=last_proposal).order_by("pk"))
+    owners = dict(zip(sorted({version.activity_id for version in versions}), cycle(sections), strict=False))
+    for version in versions:
+        version.department_id = owners[version.activity_id]
+    for proposal, owner in zip(proposals, owners.values(), strict=True):
+        proposal.department_id = owner
+    for dealt in (versions, proposals):
+        bulk.save_all_as(dealt, SYSTEM, action=rows.ACTION)
+
+
+def _add_people(count: int, sections: list[int]) -> None:
+    """Add the people, with one password hash, which takes a while to make.
+
+    Clerks and heads are spread over `sections`. The others join a department in which the demo ward has their role.
+    """
     places = {
         role: cycle(Assignment.objects.filter(role=role).values_list("department_id", flat=True)) for role in set(ROLES)
     }
+    places |= {role: cycle(sections) for role in (Role.CLERK, Role.HEAD)}
     password = make_password(PASSWORD)
     people = [User(username=username(number), name=f"職員{number}", password=password) for number in range(count)]
     bulk.create_all_as(people, SYSTEM, action="edit_organization")

@@ -54,7 +54,8 @@ def with_current_names(rows: QuerySet[Any], kind: RecordKind, day: date) -> Quer
 def renamed_activity(record: Any, field: str = "activity") -> str:
     """Return the current name of the record's activity, or "" if the record already shows that name."""
     now = getattr(record, f"{field}_now", None) or ""
-    return now if name_key(now) != name_key(getattr(record, f"{field}_name", "")) else ""
+    printed = getattr(record, f"{field}_name", "")
+    return "" if now == printed or name_key(now) == name_key(printed) else now
 
 
 def renamed_partner(record: Any) -> str:

@@ -4,6 +4,7 @@ The record itself prints the department's name at the time of filing.
 """
 
 from datetime import date
+from functools import lru_cache
 
 from django.db.models import BigIntegerField, F, Func, OuterRef, Q, QuerySet, Subquery
 from django.db.models.functions import Coalesce
@@ -14,6 +15,7 @@ from registry.activities.models import ActivityTransfer, ActivityVersion
 from registry.records.models import OutOfPurposeUseVersion, RecordVersion
 
 
+@lru_cache(maxsize=8)  # every list of records needs it, and a query works on a copy
 def holder_on(day: date) -> Func:
     """Return an expression for the pk of the department responsible for the record on `day`."""
     owner = Coalesce(OuterRef("transferred_to"), OuterRef("proposal__department"))

@@ -1,5 +1,7 @@
 """一覧: proposals, and the records in force on a day."""
 
+from datetime import date
+from functools import lru_cache
 from typing import Any
 
 from django.db.models import Case, CharField, Exists, F, Func, OuterRef, Q, QuerySet, Value, When
@@ -87,6 +89,27 @@ class ProposalListView(ListView):
         return rows.filter(matches(PROPOSAL, text, identity="pk", registered=Q(pk__in=[])))
 
 
+def _with_details(rows: QuerySet, kind: RecordKind, day: date, today: date) -> QuerySet:
+    return with_current_names(with_holders(rows, day), kind, today).annotate(filed_on=F("proposal__form_date"))
+
+
+@lru_cache(maxsize=16)  # building its subqueries takes longer than running them
+def _detailed_rows(code: str, day: date, today: date) -> QuerySet:
+    """Return all records of a kind with what the list shows of them. Callers must evaluate only a copy."""
+    kind = KINDS[code]
+    return _with_details(kind.model.objects.select_related("activity"), kind, day, today)
+
+
+@lru_cache(maxsize=16)
+def _coming_rows(code: str, day: date) -> QuerySet:
+    """Return the records of a kind that begin after `day`. Callers must evaluate only a copy."""
+    rows = narrowing.standing(KINDS[code], COMING, day).select_related("activity")
+    if code == LINKAGE.code:  # it is renewed only with its contract
+        renewals = RenewalLine.objects.filter(proposal=OuterRef("proposal"), choice=RenewalChoice.RENEW)
+        rows = rows.annotate(is_renewal=Exists(renewals))
+    return with_holders(rows, day)
+
+
 class RecordListView(RegisterListView):
     """電算結合・目的外利用・外部委託・外部提供: the records of the URL's kind in force on a day, or over by then."""
 
@@ -138,23 +161,18 @@ class RecordListView(RegisterListView):
     def get_coming(self) -> QuerySet | None:
         if self.values.get("state") in (COMING, "ended"):
             return None
-        rows = self.filter_queryset(narrowing.standing(self.kind, COMING, self.day).select_related("activity"))
-        if self.kind is LINKAGE:  # it is renewed only with its contract
-            renewals = RenewalLine.objects.filter(proposal=OuterRef("proposal"), choice=RenewalChoice.RENEW)
-            rows = rows.annotate(is_renewal=Exists(renewals))
-        return with_holders(rows, self.day)
+        return self.filter_queryset(_coming_rows(self.kind.code, self.day).all())
 
     def describe_coming(self, version: RecordVersion) -> tuple[str, str, str]:
         return title_of(version), version.get_absolute_url(), vars(version)["holder_name"]
 
     def paginate(self, rows: QuerySet) -> ListPage:
         """The marks and present names are read for the rows of the page alone."""
-        shown = self.kind.model.objects.select_related("activity").only(*self.only).order_by(*self.ordering)
-        return page_of(self.request, rows, shown=self.query.sort(self.with_details(shown)))
+        shown = _detailed_rows(self.kind.code, self.day, self.today).only(*self.only).order_by(*self.ordering)
+        return page_of(self.request, rows, shown=self.query.sort(shown))
 
     def with_details(self, rows: QuerySet) -> QuerySet:
-        rows = with_holders(rows, self.day)
-        return with_current_names(rows, self.kind, self.today).annotate(filed_on=F("proposal__form_date"))
+        return _with_details(rows, self.kind, self.day, self.today)
 
     def get_columns(self) -> list[Column]:
         """With the state, where not all are in force."""

@@ -8,6 +8,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 from docx import Document
+from lxml import html
 
 from incidents.models import Statement, StatementKind
 from nerima_core.common import fiscal_year
@@ -18,6 +19,7 @@ from nerima_core.history.errors import StaleEdit
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.rules import NotPermitted
+from nerima_privacy.bench.timing import statements
 from nerima_privacy.reports import trends
 from nerima_privacy.reports.models import AnnualReport, CommissionMatter
 from nerima_privacy.reports.services.matters import answer_matter, edit_matter
@@ -89,6 +91,19 @@ def test_the_years_stand_beside_each_other_with_the_change_and_unknown_years_apa
     table = read_table("a.csv", office.get(f"{url}&export=csv-utf8").content)
     assert list(table.columns[-2:]) == ["令和5年度", "令和6年度"]
     assert next(list(row.cells) for row in table.rows if row.cells[0] == "業務の登録数")[-2:] == ["1", "2"]
+
+
+def test_the_change_against_the_year_before_is_read_only_when_its_fold_is_opened():
+    registered_activity(on=date(2023, 5, 1))
+    registered_activity(on=date(2024, 5, 1), name="二つめの業務")
+    office, url = signed_in(Role.OFFICE), reverse("annual_report")
+    (closed,) = html.fromstring(office.get(f"{url}?year=2024").text).xpath("//details[@id='change'][not(@open)]")
+    assert not closed.xpath(".//table")
+    (link,), (fetched,) = closed.xpath(".//a/@href"), closed.xpath(".//@hx-get")
+    assert link == f"{fetched}#change"
+    (row,) = html.fromstring(office.get(url + fetched).text).xpath("//details[@open]//tr[th='業務の登録数']")
+    assert row.text_content().split() == ["業務の登録数", "1", "未確定", "+1", "未確定"]
+    assert statements(lambda: office.get(f"{url}?year=2024")) < statements(lambda: office.get(url + fetched))
 
 
 @pytest.mark.parametrize("of", ["enforcement", "my_number"])

@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Mapping
+from functools import partial
 from typing import Any
 
 from django.contrib import messages
@@ -80,7 +81,7 @@ def annual_report(request: HttpRequest) -> HttpResponse:
         "unpublished": errata.unpublished(differences, published),
         "outdated": errata.outdated(differences, published),
         "kinds": _kinds(facts) if features.is_on("incidents") else [],
-        "lines": trends.lines(compared, declarations),
+        "lines": partial(trends.lines, compared, declarations),
         "exports": _menu(request),
         "may": may,
         "may_declare": rules.may(request.user, "declare_registers"),

@@ -150,6 +150,8 @@ def _new_answers(case: DisclosureRequest) -> list[str]:
 
 
 class OnOfficeDays(TaskSource):
+    is_personal = False
+
     @cached_property
     def office_days(self) -> OfficeDays:
         return OfficeDays()
@@ -238,6 +240,7 @@ class LapsedCorrections(TaskSource):
     name, detail = "{row.case}", "補正の完了の登録、期限の変更または決定を行ってください。"
     due, related = "due_on", ["case"]
     case_field = "case"
+    is_personal = False
 
     def rows(self) -> QuerySet:
         waiting = RequestCorrection.objects.standing().filter(corrected_on=None, case__status=RequestStatus.OPEN)
@@ -343,6 +346,7 @@ class RequestsToErase(TaskSource):
     actions = ("erase_request",)
     counted_in, list_url = "request_list", reverse_lazy("request_list", query={"status": KEPT_ENOUGH})
     ordering, assumed_days, memo = ["-fiscal_year", "-serial"], 365, code
+    is_personal = False
 
     def rows(self) -> QuerySet:
         return DisclosureRequest.objects.kept_long_enough(self.day)

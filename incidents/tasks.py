@@ -55,6 +55,7 @@ class Incidents(TaskSource):
     button = "報告を確認"
     assumed_days = 0
     queryset = Incident.objects.unfinished()
+    is_personal = False
 
     def task(self, row: Incident) -> Task:
         return self.line(row, detail="　".join([*department_names(row), f"発生：{row.occurred_words}"]))
@@ -200,6 +201,7 @@ class MeasuresToDo(TaskSource):
     calendar, related = Calendar("measures", "再発防止策", 91), ["department__parent", "incident__department__parent"]
     queryset = Measure.objects.promised()
     case_field = "incident"
+    is_personal = False
 
     def task(self, row: Measure) -> Task:
         verb = "本人への通知に代わる措置を実施して報告する" if row.is_substitute else ""
@@ -218,6 +220,7 @@ class ReportsToComplete(TaskSource):
     head_action = "view_incident"
     actions, counted_in = ("reopen_incident", "draft_statement"), "incident_list"
     calendar, calendar_name, ordering = ReportsOwed.calendar, "確報の追完：{name}", ["follow_up_on", "pk"]
+    is_personal = False
 
     def rows(self) -> QuerySet:
         return Incident.objects.filter(pk__in=unknown_items().values("statement__incident"))
@@ -252,6 +255,7 @@ class CouncilReportsOwed(TaskSource):
     counted_in = "incident_list"
     ordering = ["report_due_on", "pk"]
     has_further_steps = True
+    is_personal = False
 
     def rows(self) -> QuerySet:
         return Incident.objects.standing().filter(Exists(items_without_report()))
@@ -275,6 +279,7 @@ class PublicationsToDo(TaskSource):
     actions, counted_in, is_computed = ("publish_incident", "accept_incident"), "incident_list", True
     queryset = unpublished(Incident.objects.all())
     arose = first_written(Incident, "publication")
+    is_personal = False
 
     def read(self, rows: QuerySet) -> list[tuple[Incident, Task]]:
         applying = DutyAnswer.objects.filter(incident=OuterRef("pk"), reply=DutyReply.YES)
@@ -345,6 +350,7 @@ class HeldPublications(TaskSource):
     calendar_name = "公表の保留の見直し：{name}"
     related = ["department__parent"]
     queryset = Incident.objects.standing().filter(held_until__isnull=False)
+    is_personal = False
 
     def task(self, row: Incident) -> Task:
         return self.line(row, is_awaited=row.held_until is not None and self.day < row.held_until)
@@ -373,6 +379,7 @@ class OutdatedTables(TaskSource):
     button = "一覧を訂正"
     actions, counted_in = ("edit_yearly_table",), "incident_list"
     is_computed, memo = True, code
+    is_personal = False
 
     def rows(self) -> QuerySet:
         """Return the published yearly tables of incidents that may be outdated.
@@ -424,6 +431,7 @@ class SpreadsToAnswer(TaskSource):
     due = "spread__due_on"
     calendar, related = _SPREADS, ["spread", "department__parent"]
     queryset = SpreadAnswer.objects.waiting()
+    is_personal = False
 
     def task(self, row: SpreadAnswer) -> Task:
         return self.line(row, case=case_key_of(row.spread, "incident"))
@@ -441,6 +449,7 @@ class SpreadsUnderWay(TaskSource):
     due, calendar = "due_on", _SPREADS
     queryset = Spread.objects.filter(status=SpreadStatus.OPEN)
     case_field = "incident"
+    is_personal = False
 
     def read(self, rows: QuerySet) -> QuerySet:
         counted = rows.annotate(asked=Count("answers"), waiting=Count("answers", filter=Q(answers__reply="")))

@@ -44,6 +44,7 @@ class AmendmentsToFile(TaskSource):
     queryset = Amendment.objects.filter(
         enacted_on__gte=CRITERIA_CLOSED, filed_on=None, ordinance__contains="個人情報"
     ).exclude(ordinance__endswith="規則")
+    is_personal = False
 
     def task(self, row: Amendment) -> Task:
         return self.line(row, state=("waiting", "未届出"))

@@ -50,6 +50,7 @@ class FollowUps(TaskSource):
     calendar = Calendar("follow_ups", "要対応事項", 60, actions=("view_followup",))
     queryset = FollowUp.objects.filter(status=FollowUpStatus.OPEN)
     staff_roles = [Role.CLERK, Role.SECRETARIAT]
+    is_personal = False
 
     def own_rows(self) -> QuerySet:
         own = FollowUp.owned_by(self.user.department_ids_today)
@@ -71,6 +72,7 @@ class WatchedFollowUps(TaskSource):
     due = "due_on"
     related = ["department"]
     queryset = FollowUp.objects.filter(status=FollowUpStatus.OPEN, department__isnull=False)
+    is_personal = False
 
     def own_rows(self) -> QuerySet:
         return super().own_rows().exclude(FollowUp.owned_by(self.user.department_ids_today))

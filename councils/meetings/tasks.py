@@ -63,6 +63,7 @@ class SecretariatTaskSource(TaskSource):
     """
 
     roles: Collection[str] = [Role.SECRETARIAT, Role.OFFICE]
+    is_personal = False
 
     def own_rows(self) -> QuerySet:
         rows = super().own_rows()
@@ -204,6 +205,7 @@ class MeetingsToCorrect(TaskSource):
     actions = ("undo_outcome",)
     counted_in = "meeting_list"
     is_computed = True
+    is_personal = False
 
     def rows(self) -> QuerySet:
         undone = Outcome.history.filter(is_undone=True).order_by().values("item__meeting")

@@ -32,6 +32,7 @@ class EndingTerms(TaskSource):
     name = "{row.body.short_name}の第{row.number}期の満了"
     due = "ends_on"
     related = ["body"]
+    is_personal = False
 
     def rows(self) -> QuerySet:
         following = Term.objects.filter(body=OuterRef("body"), number__gt=OuterRef("number"))

@@ -78,6 +78,7 @@ class MinutesToReview(MinutesToWrite):
 
     code = "minutes_to_review"
     priority = Priority.REVIEW
+    is_personal = True
 
     def rows(self) -> QuerySet:
         return Meeting.objects.filter(minutes__status=MinutesStatus.CHECKING)
@@ -115,6 +116,7 @@ class MinutesToCorrect(TaskSource):
     is_computed = True
     detail = "公開した後に、日時、場所または出席者が変わりました。"
     case_field = "meeting"
+    is_personal = False
 
     def rows(self) -> QuerySet:
         publications = Minutes.history.filter(id=OuterRef("pk"), action__in=["publish_minutes", "republish_minutes"])

@@ -52,6 +52,7 @@ class StaysToDecide(TaskSource):
     assumed_days = 1
     is_urgent = True
     kept_with = __name__
+    is_personal = False
 
     def rows(self) -> QuerySet:
         events = AppealEvent.objects.standing()
@@ -86,6 +87,7 @@ class AppealsUnderWay(TaskSource):
     arose = Subquery(_LAST_EVENTS.order_by("-day")[:1])
     has_further_steps = True
     kept_with = __name__
+    is_personal = False
 
     def rows(self) -> QuerySet:
         decided = DisclosureRequest.objects.filter(~Q(status=RequestStatus.OPEN) | ~deadline_runs(), erased_on=None)

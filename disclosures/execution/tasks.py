@@ -15,6 +15,7 @@ class RemediesToRecord(TaskSource):
     queryset = Referral.objects.standing().filter(OWED_BY_DEPARTMENT)
     case_field = "case"
     arose = REFERRAL_GRANTED_ON
+    is_personal = False
 
     def task(self, row: Referral) -> Task:
         return self.line(row, state=("submitted", "実施待ち"))

@@ -19,6 +19,7 @@ class ExposuresToSettle(TaskSource):
     assumed_days = 0
     queryset = DisclosureRequest.objects.filter(exposure_found_on__isnull=False, erased_on=None)
     arose = "exposure_found_on"
+    is_personal = False
 
     def task(self, row: DisclosureRequest) -> Task:
         return self.line(row, state=("waiting", "未対応"))

@@ -91,6 +91,7 @@ class ReportsOwed(TaskSource):
     queryset = may_owe(Incident.objects.all())
     arose = first_written(Incident)
     has_further_steps = True
+    is_personal = False
 
     def read(self, rows: QuerySet) -> list[DutyTask]:
         """Return a task for each outstanding duty of the incidents, the most urgent first.

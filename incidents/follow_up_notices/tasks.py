@@ -58,6 +58,7 @@ class UpdatesOwed(TaskSource):
     related = ["kind", "partner", "department__parent"]
     queryset = possibly_needing_updates(Incident.objects.all())
     arose = Greatest(last_written(Incident), *(Coalesce(edit, last_written(Incident)) for edit in _ROW_EDITS))
+    is_personal = False
 
     def read(self, rows: QuerySet) -> list[PendingUpdates]:
         cases = list(super().read(rows.filter(self.shared("incidents to judge", needing_duty_check))))

@@ -47,6 +47,7 @@ class LayoutsToAdopt(TaskSource):
     actions, roles, counted_in = ("adopt_layout",), [Role.OFFICE], "layout_list"
     is_computed, announces_arrival = True, False
     queryset = SheetLayout.objects.filter(adopted_on=None)
+    is_personal = False
 
     def own_rows(self) -> QuerySet:
         return self.rows()
@@ -82,6 +83,7 @@ class ExposuresToReview(TaskSource):
     counted_in = "incident_list"
     queryset = ExposureReview.objects.filter(is_open=True)
     arose = last_written(ExposureReview)
+    is_personal = False
 
     def task(self, row: ExposureReview) -> Task:
         titles = dict.fromkeys(exposure["title"] for exposure in row.exposures)

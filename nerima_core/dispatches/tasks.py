@@ -90,6 +90,7 @@ class PapersToSend(Dispatches):
         | Q(status=Status.DRAFT, approval="", replaces__status=Status.ISSUED)
         | HAS_LAPSED
     ).exclude(FOLLOWS_LEAD, status=Status.DRAFT)
+    is_personal = False
 
     def rows(self) -> QuerySet:
         rows = super().rows()
@@ -143,6 +144,7 @@ class PolicyToChoose(TaskSource):
     verb, button, assumed_days = "決裁の方法を選択する", "設定", 7
     actions, roles, counted_in = ("edit_reference",), [Role.OFFICE], "master_list"
     queryset = ApprovalPolicy.objects.filter(mode="")
+    is_personal = False
 
     def task(self, row: ApprovalPolicy) -> Task:
         url = reverse("create_master", args=["approval-policy"])

@@ -2,7 +2,7 @@
 
 import re
 from collections import defaultdict
-from functools import lru_cache
+from functools import cache, lru_cache
 from typing import NamedTuple
 
 from django.db import connection
@@ -69,15 +69,22 @@ def columns_by_history_table(read: set[tuple[str, str]]) -> dict[str, set[str] |
     for table, column in read:
         columns[table].add(column)
     found: dict[str, set[str] | None] = {}
-    for trail, history in chain.tables().items():
-        if trail in columns:  # the history table itself was read, and it grows with each write
-            found[trail] = None
-        elif (table := history.instance_type._meta.db_table) in columns:
-            named = columns[table] - {""}
-            tracked = {_NEW_ROWS, *(field.column for field in history.tracked_fields)}
-            # Reads of whole rows are not worth comparing, and the trail cannot show changes to an untracked column.
-            found[trail] = named if named - {_NEW_ROWS} and named < tracked else None
-    return found
+    for table in columns.keys() & _tracking().keys():
+        trail, tracked = _tracking()[table]
+        named = columns[table] - {""}
+        # Reads of whole rows are not worth comparing, and the trail cannot show changes to an untracked column.
+        found[trail] = named if named - {_NEW_ROWS} and named < tracked else None
+    # A history table that was itself read grows with each write.
+    return found | dict.fromkeys(columns.keys() & chain.tables().keys())
+
+
+@cache
+def _tracking() -> dict[str, tuple[str, set[str]]]:
+    """Return a dict from each tracked table to its history table, and the columns whose changes that shows."""
+    return {
+        history.instance_type._meta.db_table: (trail, {_NEW_ROWS, *(field.column for field in history.tracked_fields)})
+        for trail, history in chain.tables().items()
+    }
 
 
 @lru_cache(maxsize=1000)

@@ -22,7 +22,7 @@ from nerima_core.history.point_in_time import IS_READING_PAST
 from nerima_core.history.query_dependencies import Position, changed_by, columns_by_history_table, columns_read_by
 
 _MOST_LINKS = 1000  # after more changes than this, recomputing is as cheap as reading them
-_MOST_COMPARED = 10  # the same limit for changes to the tables that a result read
+_MOST_COMPARED = 200  # the same limit for changes to the tables that a result read; each is read once in a process
 # Untracked tables that no longer change once the database is set up.
 CONSTANT_TABLES: set[str] = set()
 # The tables and columns read for the innermost result that is being looked up.
@@ -108,6 +108,15 @@ class ExistenceCache(ResultCache[bool]):
         for one, kept in answers.items():
             self._keep(one, kept._replace(position=kept.position and now[one][1]))
         return {one for one, kept in answers.items() if kept.result}
+
+    def unanswered(self, probes: Collection[QuerySet], trail: dict[int, Any]) -> set[QuerySet]:
+        """Return those of the querysets that `with_rows` would have to run."""
+        if connection.unlinked or IS_READING_PAST.get():  # type: ignore[attr-defined]
+            return set(probes)
+        entries = {probe: self._kept.get(probe) for probe in probes}
+        oldest_first = sorted(entries, key=lambda probe: _sequence(entries[probe]))
+        with _READ.set(set()):
+            return {probe for probe in oldest_first if _revalidated(entries[probe], trail)[0] is None}
 
 
 def _with_rows(probes: Collection[QuerySet]) -> set[QuerySet]:

@@ -123,7 +123,10 @@ def _unattended(model: type[Model], actions: tuple[str, ...], day: date) -> Q:
 
 def reach(user: User) -> Hashable:
     """All that `permitted` asks of a user but who they are: for the key of a result that several users share."""
-    return frozenset((charge.role, frozenset(user.departments_of([charge]))) for charge in user.assignments_today)
+    return frozenset(
+        (charge.role, charge.department_id, charge.is_proxy, frozenset(user.departments_of([charge])))
+        for charge in user.assignments_today
+    )
 
 
 def may_on_all(user: User, action: str) -> bool:

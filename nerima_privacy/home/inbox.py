@@ -6,9 +6,7 @@ from datetime import date
 from functools import partial
 from typing import NamedTuple
 
-from nerima_core.common import municipality
 from nerima_core.history.result_cache import ResultCache
-from nerima_core.organization import rules
 from nerima_core.organization.models import User
 from nerima_core.web.tasks import Priority, TaskSource, queries
 from nerima_core.web.tasks.registry import sources_for
@@ -56,27 +54,22 @@ _MEMOS: dict[str, ResultCache[list[_Reading]]] = defaultdict(
 def inbox_of(user: User, day: date, room: int = ROWS, trail: dict[int, object] | None = None) -> Inbox:
     """Return the user's own and awaited tasks for the home page. `room` limits the number of ordinary rows.
 
-    Each group of task sources is cached until one of its tables is written; `is_live` sources are always read afresh.
+    Each group of task sources is cached until one of its tables is written, and shared by colleagues unless it is
+    personal. `is_live` sources are always read afresh.
     Calls that pass the same `trail` dict share the query that checks for such writes (see `ResultCache.get`).
     """
-    sources = _sources(user, day)
-    if sources and trail is not None:
-        sources[0].shared("trail", lambda: trail)
-    reach = rules.reach(user)
+    sources = _sources(user, day, trail)
     readings: list[_Reading] = []
     for module, group in queries.open_by_module(source for source in sources if not source.is_live).items():
-        alike = reach, day, room, municipality.last_read(), *(source.key for source in group)
-        key = user.pk, frozenset(user.writer_ids_today), alike
-        # Sources with a `memo` are cached for all users with the same roles and departments, and so are their counts.
-        read = partial(_read, group, room, alike if all(source.memo for source in group) else key)
-        readings += _MEMOS[module].get(key, read, trail=group[0].shared("trail", dict))
+        key = queries.cache_key_of(group)
+        readings += _MEMOS[module].get((key, room), partial(_read, group, room, key), trail=group[0].trail)
     readings += _read([source for source in sources if source.is_live], room)
     return _build_inbox(readings, room)
 
 
-def _sources(user: User, day: date) -> list[TaskSource]:
+def _sources(user: User, day: date, trail: dict[int, object] | None) -> list[TaskSource]:
     sources = []
-    for source in sources_for(user, day):
+    for source in sources_for(user, day, trail):
         if not source.is_on():
             continue
         if source.is_offered():

@@ -48,6 +48,7 @@ class MastersToReview(TaskSource):
     verb, button, announces_arrival = "マスタの内容を見直す", "編集", False
     actions, roles, counted_in = ("edit_reference",), [Role.OFFICE], "master_list"
     master: str
+    is_personal = False
 
     def is_on(self) -> bool:
         return all_masters()[self.master].is_on

@@ -40,6 +40,7 @@ class ReportsToPublish(TaskSource):
     assumed_days = 7
     actions, roles, counted_in = ("publish_reports",), [Role.OFFICE], "annual_report"
     due, counts_down = "issued_on", False
+    is_personal = False
 
     def is_on(self) -> bool:
         return features.is_on("annual_report")
@@ -65,6 +66,7 @@ class ReportsToCorrect(TaskSource):
     actions, counted_in = ("publish_errata",), "annual_report"
     is_computed, memo = True, code
     detail = "発行した後に、台帳の内容が変わりました。"
+    is_personal = False
 
     def rows(self) -> QuerySet:
         policy = PublicPolicy.objects.as_of(self.day)
@@ -85,6 +87,7 @@ class ReportsToCorrect(TaskSource):
 class _SiteTask(TaskSource):
     counted_in = "site_status"
     is_computed, has_rows, queryset = True, False, Ward.objects.none()
+    is_personal = False
 
 
 class _Update(NamedTuple):

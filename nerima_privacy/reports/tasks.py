@@ -30,6 +30,7 @@ class MattersToAnswer(TaskSource):
     calendar = Calendar("matters", title, 30)
     ordering = [F("due_on").asc(nulls_last=True), "-received_on", "-pk"]
     queryset = CommissionMatter.objects.waiting()
+    is_personal = False
 
     def task(self, row: CommissionMatter) -> Task:
         return self.line(row, detail=row.get_kind_display())
@@ -46,6 +47,7 @@ class VisitFindings(TaskSource):
     calendar = Calendar("visit_findings", title, 101)
     related = ["department__parent", "matter"]
     queryset = VisitFinding.objects.filter(is_removed=False, improved_on=None)
+    is_personal = False
 
 
 @register
@@ -64,6 +66,7 @@ class OutdatedErrata(TaskSource):
     due, counts_down = "published_on", False
     queryset = Erratum.objects.filter(is_computed=True, withdrawn_on=None)
     case_field = "report"
+    is_personal = False
 
     def read(self, rows: QuerySet) -> list[Erratum]:
         reports = AnnualReport.objects.filter(ISSUED_REPORTS.doubtful(), pk__in=rows.values("report"))
@@ -85,6 +88,7 @@ class ReportToIssue(TaskSource):
     button = "発行"
     assumed_days = 90
     actions, counted_in = ("issue_annual_report",), "annual_report"
+    is_personal = False
 
     def rows(self) -> QuerySet:
         year = fiscal_year.of(self.day)

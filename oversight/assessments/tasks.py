@@ -49,6 +49,7 @@ class Assessments(TaskSource):
     calendar = Calendar("assessments", title, 120, actions=actions)
     arose = first_written(AssessedWork)
     has_further_steps = True
+    is_personal = False
 
     def rows(self) -> QuerySet:
         return AssessedWork.objects.as_of(self.day)
@@ -153,6 +154,7 @@ class PublicRoundsToCorrect(TaskSource):
     actions, counted_in, is_computed = ("show_assessment",), "assessed_work_list", True
     case_field = "work"
     arose = last_written(Assessment)
+    is_personal = False
 
     def rows(self) -> QuerySet:
         return Assessment.objects.on_site(self.day)
@@ -198,6 +200,7 @@ class WorksWithoutActivity(TaskSource):
     verb, button, form = "マイナンバーを扱う事務に、その業務登録を指定する", "指定", "edit_assessed_work"
     actions, roles, counted_in = ("edit_assessed_work",), [Role.CLERK, Role.HEAD], "assessed_work_list"
     detail = "未登録の業務は、先にホームの「個人情報を扱う業務を始める」から、ファイルとともに登録します。"
+    is_personal = False
 
     def is_offered(self) -> bool:
         return features.is_on("activities") and super().is_offered()

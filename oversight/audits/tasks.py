@@ -77,6 +77,7 @@ class PlannedAudits(TaskSource):
     calendar = Calendar("audits", "監査", 110)
     queryset = Audit.objects.filter(status=AuditStatus.PLANNED)
     staff_roles = [Role.CLERK, Role.IT, Role.OFFICE]
+    is_personal = False
 
     def read(self, rows: QuerySet) -> QuerySet:
         team = Auditor.objects.in_use().filter(audit=OuterRef("pk"))
@@ -128,6 +129,7 @@ class AuditsToPlan(TaskSource):
     actions = ("plan_audit",)
     counted_in = "audit_list"
     ordering = ["pk"]
+    is_personal = False
 
     def rows(self) -> QuerySet:
         year = fiscal_year.of(self.day)
@@ -158,6 +160,7 @@ class PaperDrafts(TaskSource):
     verb = "監査の資料を仕上げて発出する"
     button = "資料を作成"
     actions, counted_in = ("edit_audit_paper",), "audit_list"
+    is_personal = False
 
     def rows(self) -> QuerySet:
         asked = Dispatch.objects.filter(kind=AuditPaper.PAPER_KIND).exclude(approval="", digest="")
@@ -177,6 +180,7 @@ class TrailFaults(TaskSource):
     assumed_days = 0
     actions, roles, counted_in = ("view_trailcheck",), [Role.AUDITOR], "trail_check_list"
     queryset = TrailCheck.objects.filter(pk__in=TrailCheck.objects.values("pk")[:1], fault_count__gt=0)
+    is_personal = False
 
     def task(self, row: TrailCheck) -> Task:
         return Task(str(row), row.get_absolute_url(), "台帳または履歴が、システムを経由せずに書き換えられています。")

@@ -32,6 +32,7 @@ class OpenComplaints(TaskSource):
     due, counts_down = "received_on", False
     arose: Coalesce | F = Coalesce(Subquery(_REOPENINGS.values("noted_on")[:1]), "received_on")
     queryset = Complaint.objects.filter(~_UNREFERRED, status=ComplaintStatus.OPEN)
+    is_personal = False
 
 
 @register
@@ -68,6 +69,7 @@ class ReferralsToAnswer(TaskSource):
     calendar = Calendar("complaint_referrals", "苦情の照会", 115)
     queryset = ComplaintReferral.objects.waiting()
     case_field = "complaint"
+    is_personal = False
 
     def task(self, row: ComplaintReferral) -> Task:
         return self.owed_by(row.department_id, self.line(row), "苦情の照会の回答を督促する")

@@ -38,6 +38,7 @@ class SelfChecks(TaskSource):
     due, calendar = "plan__self_check_due_on", _CALENDAR
     related, can_return = ["plan", "department__parent"], True
     queryset = SelfCheck.objects.filter(plan__self_check=True, plan__closed_on=None, submitted_on=None)
+    is_personal = False
 
     def task(self, row: SelfCheck) -> Task:
         if row.status == CheckStatus.DRAFT:
@@ -98,6 +99,7 @@ class Anomalies(TaskSource):
     due, counts_down = "reviewed_on", False
     is_urgent = True  # the period for a leak's prompt report (速報) may already be running
     queryset = LogReview.objects.with_open_anomaly()
+    is_personal = False
 
     def task(self, row: LogReview) -> Task:
         return self.line(row, state=("submitted", "異常あり"))
@@ -118,6 +120,7 @@ class YearsToClose(TaskSource):
     actions = ("close_safeguards",)
     counted_in = _BOARD
     ordering = ["fiscal_year"]
+    is_personal = False
 
     def rows(self) -> QuerySet:
         return SafeguardPlan.objects.filter(closed_on=None, fiscal_year__lt=fiscal_year.of(self.day))
@@ -152,6 +155,7 @@ class YearsToStart(TaskSource):
     actions = ("plan_safeguards",)
     counted_in = _BOARD
     ordering = ["fiscal_year"]
+    is_personal = False
 
     def rows(self) -> QuerySet:
         year = fiscal_year.of(self.day)
@@ -188,6 +192,7 @@ class CoursesToPlan(TaskSource):
     ordering = ["fiscal_year"]
     assumed_days = 90
     detail = "計画するまで、研修の受講は各課の要対応に表示されません。"
+    is_personal = False
 
     def rows(self) -> QuerySet:
         courses = Course.objects.filter(plan=OuterRef("pk"), is_removed=False)
@@ -221,6 +226,7 @@ class OwedDuties(TaskSource):
     is_computed, memo = True, "safeguards"
     queryset = SafeguardPlan.objects.filter(closed_on=None)
     staff_roles = [Role.CLERK, Role.IT]
+    is_personal = False
 
     def own_rows(self) -> QuerySet:
         return self.rows()

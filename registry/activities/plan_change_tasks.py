@@ -14,6 +14,7 @@ class PlanChangesToApprove(TaskSource):
     counted_in, due, related, detail = "activity_list", "due_on", ["department__parent"], "{row.department.full_name}"
     queryset = PlanChange.objects.all()
     kept_with = __name__
+    is_personal = False
 
 
 class PlanChangesToAccept(PlanChangesToApprove):

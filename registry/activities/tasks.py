@@ -16,6 +16,7 @@ class Activities(TaskSource):
     counted_in, name, page, case_field = "activity_list", "{row.name}", "view_activity", "activity"
     related, can_return = ["department__parent", "activity"], True
     queryset, end_verb = ActivityVersion.objects.all(), ""
+    is_personal = False
 
     def task(self, row: Any) -> Task:
         number = row.activity.number or row.number_as_printed

@@ -25,6 +25,7 @@ class ListToDrawUp(TaskSource):
     code, title, order = "disposal_to_draw_up", "廃棄予定一覧の作成", 160
     verb, button, assumed_days = "廃棄予定一覧を作成する", "作成", 90
     actions, counted_in = ("draw_up_disposal",), "disposal_list"
+    is_personal = False
 
     def rows(self) -> QuerySet:
         year = fiscal_year.of(self.day)
@@ -53,6 +54,7 @@ class PartsToConfirm(TaskSource):
     detail = "{row.department.name}"
     due, calendar, related = "disposal__due_on", _CALENDAR, ["disposal", "department__parent"]
     queryset = DisposalItem.objects.unconfirmed().first_of_each_part()
+    is_personal = False
 
     def own_rows(self) -> QuerySet:
         """Return only the items of the user's own departments.
@@ -74,6 +76,7 @@ class ListsUnderWay(TaskSource):
     detail = "未確認の課があります。"
     due = "due_on"
     queryset = Disposal.objects.filter(_UNCONFIRMED).exclude(due_on=None)
+    is_personal = False
 
     def task(self, row: Disposal) -> Task:
         return self.line(row, state=("waiting", row.get_status_display()))
@@ -90,6 +93,7 @@ class ListsWithoutDue(TaskSource):
     verb, button, form = "所管課の確認期限を設定する", "設定", "move_disposal_due"
     actions, counted_in, announces_arrival = ("move_disposal_due",), "disposal_list", False
     queryset = Disposal.objects.filter(_UNCONFIRMED, due_on=None)
+    is_personal = False
 
     def task(self, row: Disposal) -> Task:
         return self.line(row, state=("waiting", "期限なし"))
@@ -102,6 +106,7 @@ class ListsToDecide(TaskSource):
     verb, button, form = "廃棄を決定する", "決定", "decide_disposal"
     actions, counted_in = ("decide_disposal",), "disposal_list"
     arose = Coalesce("due_on", "drawn_up_on")
+    is_personal = False
 
     def rows(self) -> QuerySet:
         rows = Disposal.objects.filter(status=DisposalStatus.OPEN, pk__in=DisposalItem.objects.due().values("disposal"))

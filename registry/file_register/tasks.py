@@ -6,7 +6,9 @@ from typing import Any
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.urls import reverse, reverse_lazy
 
+from nerima_core.common import municipality
 from nerima_core.common.municipality import localize
+from nerima_core.history.result_cache import ResultCache
 from nerima_core.organization import features, rules
 from nerima_core.organization.models import Role
 from nerima_core.web.tasks import Drafts, Priority, Task, TaskSource, register
@@ -21,6 +23,7 @@ from registry.file_register.publication import Outcome
 from registry.filing.states import FilingStatus
 
 FileDuty = tuple[PersonalFileVersion, Duty]
+_OWNERS: ResultCache[set[int]] = ResultCache(room=8)
 
 
 class Files(TaskSource):
@@ -29,14 +32,32 @@ class Files(TaskSource):
     related = ["file", "department__parent"]
     ordering: Sequence[Any] = [RETURNED_FIRST[0], "pk"]
     queryset, end_verb = PersonalFileVersion.objects.all(), ""
+    is_personal = False
 
     def task(self, row: Any) -> Task:
         verb = self.end_verb if row.ends_on else ""
         return self.line(row, detail=f"{row.filing_kind}　{row.department.full_name}", verb=verb)
 
 
+class JudgedFiles(Files):
+    """A task source whose rows follow from the decision to publish a file, which is costly to put into a query.
+
+    Most departments have no such rows, and one query for the whole municipality says which.
+    """
+
+    def own_rows(self) -> QuerySet:
+        if Role.OFFICE not in self.user.roles_today:
+            owners = _OWNERS.get((self.memo, self.day, municipality.last_read()), self._owners, self.trail)
+            if owners.isdisjoint(self.user.department_ids_today):
+                return self.queryset.none()
+        return super().own_rows()
+
+    def _owners(self) -> set[int]:
+        return set(self.rows().order_by().values_list("department", flat=True))
+
+
 @register
-class FileDuties(Files):
+class FileDuties(JudgedFiles):
     """Tasks to publish, correct, remove or rename a personal information file's entry in the public file register."""
 
     code, title, order = "file_duties", "個人情報ファイル", 90
@@ -102,7 +123,7 @@ class FileDutiesOfTheOffice(FileDuties):
 
 
 @register
-class FilesToCount(Files):
+class FilesToCount(JudgedFiles):
     """Tasks for the files with an unknown count of persons, without which nobody knows whether they must
     be published.
     """

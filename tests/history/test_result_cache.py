@@ -157,3 +157,22 @@ def test_a_write_while_a_page_is_built_is_seen_by_the_next_one():
     DepartmentFactory(parent=department.parent, name="税務課")
     outer.get("", lambda: count(trail), trail)
     assert outer.get("", lambda: count({})) == before + 1
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_result_outlives_many_edits_of_other_columns_and_not_one_of_its_own():
+    department, memo = DepartmentFactory(), ResultCache()
+
+    def read():
+        return memo.get("", lambda: list(Department.objects.values_list("name", flat=True)))
+
+    def edit_other_columns():
+        for day in range(1, 31):
+            department.store_as(SYSTEM, action="edit_organization", valid_from=date(2001, 4, day))
+
+    before = read()
+    edit_other_columns()
+    assert read() is before
+    department.store_as(SYSTEM, action="edit_organization", name="税務課")
+    edit_other_columns()
+    assert "税務課" in read()

@@ -1,7 +1,7 @@
 """Queries task sources in stages: whether they have any open rows, how many one user has, then the rows to show."""
 
 from collections import defaultdict
-from collections.abc import Callable, Hashable, Iterable, Mapping
+from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import cache, lru_cache, partial
@@ -131,12 +131,22 @@ def open_by_module(sources: Iterable[TaskSource]) -> dict[str, list[TaskSource]]
     if not sources:
         return {}
     probes = {source: _probe_of(source) for source in sources if source.has_rows and source.is_on()}
-    found = _ANSWERS.with_rows(list(probes.values()), sources[0].shared("trail", dict))
+    found = _ANSWERS.with_rows(list(probes.values()), sources[0].trail)
     by_module: dict[str, list[TaskSource]] = defaultdict(list)
     for source in sources:
         if source not in probes or probes[source] in found:
             by_module[source.memo_group].append(source)
     return by_module
+
+
+def cache_key_of(group: Sequence[TaskSource]) -> Hashable:
+    """Return the key under which to cache what these sources of one user read.
+
+    Colleagues get the same key only if every source is shared, and all their roles and departments are the same.
+    """
+    user = group[0].user
+    person = None if all(source.is_shared for source in group) else (user.pk, frozenset(user.writer_ids_today))
+    return person, rules.reach(user), group[0].day, municipality.last_read(), *(source.key for source in group)
 
 
 def _probe_of(source: TaskSource) -> QuerySet:
@@ -158,7 +168,7 @@ def find_own(sources: list[TaskSource], *, ahead: bool = False, key: Hashable = 
     """
     own = {source: cache(source.own_rows) for source in sources}
     count = partial(_count, [source for source in sources if source.has_rows], own)
-    totals = _TOTALS.get(key, count, sources[0].shared("trail", dict)) if key else count()
+    totals = _TOTALS.get(key, count, sources[0].trail) if key else count()
     found = [
         _computed(source, own[source], ahead)
         if source.is_computed
@@ -200,7 +210,7 @@ def _cached_if_memo[T](source: TaskSource, purpose: Hashable, read: Callable[[],
     if not source.memo:
         return read()
     key = purpose, source.day, rules.reach(source.user), municipality.last_read()
-    found: T = _MEMOS[source.memo].get(key, read, trail=source.shared("trail", dict))
+    found: T = _MEMOS[source.memo].get(key, read, trail=source.trail)
     return found
 
 
@@ -214,11 +224,9 @@ def dues(user: User, day: date) -> list[Due]:
     sources = [source for source in sources_for(user, day) if source.is_on() and source.is_in_calendar()]
     by_module = open_by_module(source for source in sources if not source.has_later_dates)
     groups = [*by_module.items(), *((source.code, [source]) for source in sources if source.has_later_dates)]
-    viewer = user.pk, frozenset(user.writer_ids_today), rules.reach(user)
     found: list[Due] = []
     for name, group in groups:
-        key = viewer, day, municipality.last_read(), *(source.key for source in group)
-        found += _MEMOS[f"dates of {name}"].get(key, partial(_dates, group), trail=group[0].shared("trail", dict))
+        found += _MEMOS[f"dates of {name}"].get(cache_key_of(group), partial(_dates, group), trail=group[0].trail)
     return sorted(found, key=lambda due: (due.day, due.category.order, due.title))
 
 

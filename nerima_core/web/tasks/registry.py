@@ -40,10 +40,13 @@ def _discover() -> None:
     autodiscover_modules("tasks")
 
 
-def sources_for(user: User, day: date) -> list[TaskSource]:
-    """Return an instance of every registered task source, bound to the user and the day and sorted by `order`."""
+def sources_for(user: User, day: date, trail: dict[int, Any] | None = None) -> list[TaskSource]:
+    """Return an instance of every registered task source, bound to the user and the day and sorted by `order`.
+
+    `trail` has the audit links that the page has already read (see `ResultCache.get`).
+    """
     _discover()
-    shared: dict[Any, Any] = {}
+    shared: dict[Any, Any] = {"trail": {} if trail is None else trail}
     return sorted((source(user, day, shared, **options) for source, options in _SOURCES), key=lambda one: one.order)
 
 

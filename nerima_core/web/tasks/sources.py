@@ -169,7 +169,9 @@ class TaskSource:
     is_live = False  # it reads the clock or files, so its results are never cached
     is_computed = False  # `read` decides in Python what is open, and returns a list
     has_rows = True  # False if `read` does not use the queryset, and so must always be called
-    # Cache what is read in `history.result_cache` under this name, shared by users with the same roles and departments.
+    # Set it to False if only the user's roles and departments decide the tasks, so that colleagues share what is read.
+    is_personal = True
+    # Cache the items under this name too, for the calendar, reminders and heads. The source must not be personal.
     # Set it only if the benchmark shows that the home page needs it.
     memo = ""
     kept_with = ""  # the home page caches it with the sources of this name or app, instead of its own app's
@@ -187,9 +189,24 @@ class TaskSource:
         return app.label if app else ""
 
     @property
+    def is_shared(self) -> bool:
+        """Whether users with the same roles and departments get the same tasks. A head's tasks mark their own work."""
+        return not self.is_personal and Role.HEAD not in self.user.roles_today
+
+    @cached_property
     def memo_group(self) -> str:
-        """The name of the group of sources that the home page caches and refreshes together."""
-        return self.kept_with or self.app_label
+        """The name of the group of sources that the home page caches and refreshes together.
+
+        A personal source is cached apart, so that it does not keep colleagues from sharing the others.
+        """
+        name = self.kept_with or self.app_label
+        return f"{name}, personal" if self.is_personal else name
+
+    @property
+    def trail(self) -> dict[int, Any]:
+        """The audit links that the sources of one `sources_for` call have read (see `ResultCache.get`)."""
+        links: dict[int, Any] = self._shared.setdefault("trail", {})
+        return links
 
     def rows(self) -> QuerySet:
         """Return the rows that are open on the source's day, for all users.
@@ -426,13 +443,14 @@ class TaskSource:
         return reduce(or_, (rules.permitted(rows, self.user, action) for action in held))
 
     def shared[T](self, key: str, read: Callable[[], T]) -> T:
-        """Return the result of `read`, computed once and shared under `key` by the sources of one `sources_for` call.
+        """Return the result of `read`, computed once under `key` for the sources of one `memo_group`.
 
-        Do not call it inside a read that `memo` caches, because that cache would not notice the value changing.
+        Another group's cache would not notice the value changing. Nor would `memo`, so do not call it in a read that
+        `memo` caches.
         """
-        if key not in self._shared:
-            self._shared[key] = read()
-        found: T = self._shared[key]
+        if (self.memo_group, key) not in self._shared:
+            self._shared[self.memo_group, key] = read()
+        found: T = self._shared[self.memo_group, key]
         return found
 
 

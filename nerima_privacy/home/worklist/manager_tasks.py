@@ -33,8 +33,8 @@ def is_left_to_staff(source: TaskSource) -> bool:
     ]
     if not (roles and held) or any(assignment.role != Role.HEAD or assignment.is_proxy for assignment in held):
         return False
-    read = partial(_STAFF.get, source.day, partial(_staff, source.day), source.shared("trail", dict))
-    staff = source.shared(f"staff for {source.memo_group}", read)
+    read = partial(_STAFF.get, source.day, partial(_staff, source.day), source.trail)
+    staff = source.shared("staff", read)
     return all(any((assignment.department_id, role) in staff for role in roles) for assignment in held)
 
 

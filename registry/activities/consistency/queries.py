@@ -23,6 +23,7 @@ OWN = "own"
 WATCHED = "watched"
 _SUSPECTS = ExistenceCache(room=USERS_A_DAY)
 _APPLYING: ResultCache[list[Rule]] = ResultCache(room=USERS_A_DAY)
+_OWNED: ResultCache[frozenset[int]] = ResultCache(room=USERS_A_DAY)
 _FOUND: ResultCache[list[Inconsistency]] = ResultCache(room=USERS_A_DAY)
 _SIFTED: ResultCache[Mapping[int, Sequence[Any]]] = ResultCache(room=USERS_A_DAY)
 
@@ -72,11 +73,13 @@ def _rules_worth_running(departments: Collection[int] | None, day: date, trail: 
     """Return the register consistency rules that have any rows to examine. Most find nothing on most days."""
     rules = [rule for rule in all_rules().values() if _is_on(rule)]
     if departments is not None:
-        applying = set()
-        for model in dict.fromkeys(rule.model for rule in rules):
+        # A cached answer is free. Only before a new probe is it worth reading which rules apply to the departments.
+        unanswered = _SUSPECTS.unanswered([_rows(rule, day) for rule in rules], trail)
+        doubtful = {rule for rule in rules if _rows(rule, day) in unanswered}
+        for model in dict.fromkeys(rule.model for rule in rules if rule in doubtful):
             key = (model, frozenset(departments), day)
-            applying.update(_APPLYING.get(key, partial(_applying_rules, model, departments, day), trail))
-        rules = [rule for rule in rules if rule in applying]
+            doubtful -= set(_APPLYING.get(key, partial(_applying_rules, model, departments, day), trail))
+        rules = [rule for rule in rules if rule not in doubtful]
     # Probe the whole municipality for each rule's rows, so that all users share the cached answer and its SQL.
     found = _SUSPECTS.with_rows([_rows(rule, day) for rule in rules], trail)
     return [rule for rule in rules if _rows(rule, day) in found]
@@ -87,6 +90,10 @@ def _applying_rules(model: Any, departments: Collection[int], day: date) -> list
     columns = {column for rule in rules for column in rule.columns}
     rows = list(model.objects.filter(model.owned_by(departments)).only("pk", *columns).order_by())
     return [rule for rule in rules if any(rule.may_apply(row, day) for row in rows)]
+
+
+def _owned_keys(model: Any, departments: Collection[int]) -> frozenset[int]:
+    return frozenset(model.objects.filter(model.owned_by(departments)).order_by().values_list("pk", flat=True))
 
 
 @lru_cache(maxsize=256)  # building these querysets takes longer than running them
@@ -114,11 +121,12 @@ def of_user(user: User, day: date, trail: dict[int, Any] | None = None) -> list[
     trail = {} if trail is None else trail
 
     def sift(rule: Rule) -> Mapping[int, Sequence[Any]]:
-        return _SIFTED.get((rule, departments, day), lambda: rule.sift(_owned(rule, departments, day), day), trail)
+        # Few rows are suspect, so the whole municipality is sifted once for all departments.
+        return _SIFTED.get((rule, day), lambda: rule.sift(_rows(rule, day), day), trail)
 
-    def read(rule: Rule) -> list[Inconsistency]:
+    def read(rule: Rule, keys: frozenset[int]) -> list[Inconsistency]:
         sifted = sift(rule)  # called again here, so that this cached result is invalidated with that one
-        rows = rule.model.objects.filter(pk__in=list(sifted)).annotate(entered_at=first_written(rule.model))
+        rows = rule.model.objects.filter(pk__in=keys).annotate(entered_at=first_written(rule.model))
         suspects = _read_whole(rule, rows, day, user)
         misfits = rule.sifted_misfits(suspects, day, sifted) if suspects else []
         return [misfit for misfit in misfits if misfit.since is not None and misfit.is_visible]
@@ -126,8 +134,11 @@ def of_user(user: User, day: date, trail: dict[int, Any] | None = None) -> list[
     whose = day, permissions.reach(user), municipality.last_read()
     found = []
     for rule in _rules_worth_running(departments, day, trail):
-        if keys := frozenset(sift(rule)):
-            found += _FOUND.get((rule, keys, whose), partial(read, rule), trail)
+        keys = frozenset(sift(rule))
+        if keys and departments is not None:
+            keys &= _OWNED.get((rule.model, departments, day), partial(_owned_keys, rule.model, departments), trail)
+        if keys:
+            found += _FOUND.get((rule, keys, whose), partial(read, rule, keys), trail)
     return sorted(_with_dismissals(found), key=lambda one: one.since or day, reverse=True)
 
 

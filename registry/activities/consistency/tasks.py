@@ -41,13 +41,14 @@ class InconsistencyTasks(TaskSource):
     is_computed, memo = True, code
     queryset, has_rows = Dismissal.objects.none(), False  # the rules supply the rows
     kept_with = __name__
+    is_personal = False
 
     def read(self, rows: QuerySet) -> list[InconsistencyTask]:
         own, is_office = queries.own_departments(self.user), Role.OFFICE in self.user.roles_today
         together: dict[tuple[bool, str], list[Inconsistency]] = defaultdict(list)
-        for one in queries.of_user(self.user, self.day, self.shared("trail", dict)):
-            if side := queries.task_side(self.user, own, one):
-                together[side == queries.OWN, _line_key(one, side)].append(one)
+        for misfit in queries.of_user(self.user, self.day, self.trail):
+            if side := queries.task_side(self.user, own, misfit):
+                together[side == queries.OWN, _line_key(misfit, side)].append(misfit)
         for (mine, key), its in list(together.items()):
             if key and len(urls := {one.url for one in its}) == 1 and key not in urls:  # the cause has only one row
                 together[mine, its[0].url] += together.pop((mine, key))

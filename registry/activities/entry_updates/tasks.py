@@ -31,9 +31,10 @@ class OutdatedCopies(TaskSource):
     is_computed, announces_arrival = True, False
     queryset, has_rows = EntryUpdate.objects.none(), False  # the rows come from the copied-fact sources
     kept_with = __name__
+    is_personal = False
 
     def read(self, rows: QuerySet) -> list[Item]:
-        return list(queries.waiting(self.day, self.shared("trail", dict)).items())
+        return list(queries.waiting(self.day, self.trail).items())
 
     def task(self, row: Item) -> Task:
         cause, entries = row

@@ -9,7 +9,8 @@ from django.urls import reverse_lazy
 
 from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import format_date
-from nerima_core.organization.models import Department
+from nerima_core.history.result_cache import ResultCache
+from nerima_core.organization.models import Department, Role
 from nerima_core.organization.models.departments import heir_for
 from nerima_core.web.tasks import Calendar, Due, Priority, Task, TaskSource, register
 from nerima_core.web.tasks.keys import case_key, case_key_of
@@ -21,6 +22,8 @@ from registry.records.contracts.inspections import Inspection, next_inspections
 from registry.records.models.renewals import BatchStatus, RenewalChoice, table_url
 from registry.records.register import yearly_sheets
 from registry.records.sheets.kinds import OUTSOURCING
+
+_INSPECTIONS: ResultCache[list[Inspection]] = ResultCache(room=2)
 
 
 @dataclass(frozen=True)
@@ -62,6 +65,7 @@ class ContractsToRenew(TaskSource):
     is_computed = True
     calendar = Calendar("renewals", "契約の年度更新", 139)
     kept_with = code
+    is_personal = False
 
     def rows(self) -> QuerySet:
         return yearly_contracts.renewal_candidates(self.day)
@@ -87,7 +91,8 @@ class ContractsToRenew(TaskSource):
         task = self.line(row, detail=detail, state=state, key=key)
         if row.batch is None:
             return task
-        task = replace(task, case=case_key_of(row.batch), concerns_head=row.batch.written_by_id == self.user.pk)
+        is_by_head = Role.HEAD in self.user.roles_today and row.batch.written_by_id == self.user.pk
+        task = replace(task, case=case_key_of(row.batch), concerns_head=is_by_head)
         if row.batch.status == BatchStatus.DRAFT:
             return task
         detail += "　承認依頼に含まれていません。依頼中の年度更新の承認、差戻しまたは取下げの後に入力できます。"
@@ -116,6 +121,7 @@ class EmptyRenewals(TaskSource):
     announces_arrival = False
     queryset = models.RenewalBatch.objects.filter(status=BatchStatus.DRAFT)
     arose = last_written(models.RenewalBatch)
+    is_personal = False
 
     def read(self, rows: QuerySet) -> list[models.RenewalBatch]:
         due_in = (yearly_contracts.contracts_of, yearly_sheets.sheets_of)
@@ -137,6 +143,7 @@ class RenewalsToApprove(TaskSource):
     related = ["department__parent"]
     can_return = True
     queryset = models.RenewalBatch.objects.filter(status=BatchStatus.AWAITING_HEAD)
+    is_personal = False
 
 
 @register
@@ -163,9 +170,13 @@ class Inspections(TaskSource):
     memo = code
     kept_with = code  # cached and refreshed apart from the app's other tasks
     queryset = models.OutsourcingVersion.objects.all()
+    is_personal = False
 
     def read(self, rows: QuerySet) -> list[Inspection]:
-        return next_inspections(rows, self.day)
+        # Building this query takes longer than running it for all departments.
+        every = _INSPECTIONS.get(self.day, lambda: next_inspections(self.rows(), self.day), self.trail)
+        own = set(rows.as_of(self.day).order_by().values_list("pk", flat=True))  # type: ignore[attr-defined]
+        return [inspection for inspection in every if inspection.record in own]
 
     def is_pressing(self, item: Inspection) -> bool:
         return item.due_on <= min(self.day + timedelta(days=MONTH), item.company_until)

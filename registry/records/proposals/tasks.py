@@ -59,6 +59,7 @@ class Proposals(TaskSource):
     counts_down = False
     queryset: QuerySet = Proposal.objects.all()
     kept_with = "records"  # so that a step on a proposal does not invalidate the council's other cached tasks
+    is_personal = False
 
 
 @register
@@ -86,6 +87,7 @@ class ProvisionsToConfirm(TaskSource):
         confirmation=Confirmation.PENDING,
         ends_on__isnull=True,
     )
+    is_personal = False
 
     def task(self, row: models.OutOfPurposeUseVersion) -> Task:
         return self.line(row, state=(row.status, row.get_confirmation_display()))
@@ -112,6 +114,7 @@ class InquiriesToAnswer(TaskSource):
     can_return = True
     queryset = Inquiry.objects.exclude(proposal__status=Status.WITHDRAWN)
     case_field = "proposal"
+    is_personal = False
 
     def read(self, rows: QuerySet) -> QuerySet:
         return super().read(questions(rows))
@@ -238,6 +241,7 @@ class OwnDrafts(ProposalDrafts):
     order = 72
     actions = ("submit_proposal",)
     list_url = ""
+    is_personal = True
 
     def own_rows(self) -> QuerySet:
         is_left = Proposal.owned_by(unstaffed([Role.CLERK], self.day))

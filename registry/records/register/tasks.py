@@ -45,6 +45,7 @@ class Endings(TaskSource):
     kept_with = __name__
     related = ["proposal__department__parent", "transferred_to__parent"]
     ordering = ["valid_to", "pk"]
+    is_personal = False
 
     @property
     def title(self) -> str:  # type: ignore[override]

@@ -40,6 +40,7 @@ class SheetsToAnswer(TaskSource):
     can_return = True
     kept_with = __name__
     queryset = SurveySheet.objects.filter(status=SheetStatus.DRAFT)
+    is_personal = False
 
     def read(self, rows: QuerySet) -> QuerySet:
         return super().read(with_counts(rows))
@@ -62,6 +63,7 @@ class SurveysUnderWay(TaskSource):
     calendar = _SURVEYS
     kept_with = __name__
     queryset = Survey.objects.filter(status=SurveyStatus.OPEN)
+    is_personal = False
 
     def read(self, rows: QuerySet) -> QuerySet:
         submitted = Count("sheets", filter=Q(sheets__status=SheetStatus.SUBMITTED))

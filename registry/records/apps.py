@@ -26,7 +26,7 @@ class RecordsConfig(AppConfig):
         from registry.records.linked_contracts.services import UPGRADE, unpair_sheets
         from registry.records.models.proposals import register_kind
         from registry.records.papers.attaching import ATTACHMENT_FILES
-        from registry.records.papers.services import following
+        from registry.records.papers.services import sheet_updates
         from registry.records.papers.sheets import CHECKLIST_SHEET, PAPER_SHEET
         from registry.records.partners import entry_update_sources, recipient_names  # noqa: F401  they declare their sources
         from registry.records.planning.offers import offer_ends
@@ -68,7 +68,7 @@ class RecordsConfig(AppConfig):
         activity_registered.connect(notify_of_activity_name)
         activity_numbered.connect(number_sheets)
         activity_registered.connect(follow_registered)  # after the sheets are linked
-        rows_written.connect(following.after_write)
+        rows_written.connect(sheet_updates.after_write)
         activity_moved.connect(follow_transfer)
         activity_split.connect(follow_split)
         actions.register(department_changes.ACTION, "移管・組織改正の反映")

@@ -94,6 +94,17 @@ def test_a_section_follows_the_sheet_until_it_is_reworded_and_is_then_marked(pap
     assert outdated(paper) == []
 
 
+def test_a_heading_that_asks_for_a_month_gets_the_month_of_the_stored_date(paper):
+    for entered, month in {
+        "R5.2.1": "令和5年2月",
+        "令和5年3月1日予定": "令和5年3月予定",
+        "令和5年4月1日（土）": "令和5年4月",
+        "令和5年5月上旬": "令和5年5月上旬",
+    }.items():
+        change_sheet(paper, linked_on=entered)
+        assert texts_of(paper)["start"] == month
+
+
 @pytest.mark.parametrize(("box", "text"), [("confirm_start", "来春"), ("restore_start", "令和5年2月")])
 def test_a_mark_stays_until_the_clerk_keeps_her_words_or_takes_the_sheets(box, text, paper, client):
     write(paper, start="来春")

@@ -6,9 +6,14 @@ from datetime import date
 from nerima_core.common.wareki.eras import WEEKDAYS, WIDE_DIGITS, era_of, year_text
 
 
-def _long(day: date) -> str:
+def format_month(day: date) -> str:
+    """Format the year and month of a date in the era of that day: 令和4年1月."""
     era = era_of(day)
-    return f"{era.name}{year_text(era.year_of(day.year))}年{day.month}月{day.day}日"
+    return f"{era.name}{year_text(era.year_of(day.year))}年{day.month}月"
+
+
+def _long(day: date) -> str:
+    return f"{format_month(day)}{day.day}日"
 
 
 def _short(day: date) -> str:

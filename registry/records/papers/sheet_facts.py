@@ -1,11 +1,12 @@
 """Words the sections of a paper (資料) that say what the sheets (記録票) of its proposal say."""
 
-import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 
 from nerima_core.common.row_fields import date_in
 from nerima_core.common.values import counts
 from nerima_core.common.wareki import format_date
+from nerima_core.common.wareki.formats import format_month
+from nerima_core.common.wareki.partial import PartialDate, Precision
 from nerima_core.printing.models import SheetLayout
 from nerima_core.printing.prose.paste_cleanup import clean
 from registry.activities.kinds import ItemKind
@@ -16,7 +17,8 @@ from registry.records.papers.measure_texts import measure_texts
 from registry.records.sheets.kinds import PROVISION, kind_of
 from registry.records.sheets.values import written
 
-_DAY = re.compile(r"(?<=月)\s*\d+\s*日(?:から)?$", re.MULTILINE)
+type DateWriter = Callable[[PartialDate], str]
+
 _START = ("changed_on", "linked_on", "period_from", "continues_from")
 # Maps a section's key to the fields that may supply its text. The first one that a sheet has filled in is used.
 _FIELDS = {
@@ -49,18 +51,27 @@ def sheet_texts(layout: SheetLayout, proposal: Proposal, records: Sequence[Recor
     for section in layout.wording["sections"]:
         key = section["key"]
         if not section.get("default") and (key in _FOLLOWING or section.get("fill")):
-            found[key] = text_from_sheets(key, section.get("starter", ""), layout.code, records) or texts[key]
-            if section["heading"].endswith("年月"):
-                found[key] = "\n".join(dict.fromkeys(_DAY.sub("", found[key]).split("\n")))
+            write = _month_text if section["heading"].endswith("年月") else written
+            found[key] = text_from_sheets(key, section.get("starter", ""), layout.code, records, write) or texts[key]
     own_sheets = [record for record in records if kind_of(record).code in layout.code]
     found |= measure_texts(layout.wording, texts, own_sheets)
     return {key: clean(text) for key, text in found.items()}
 
 
-def text_from_sheets(key: str, starter: str, layout_code: str, records: Sequence[RecordVersion]) -> str:
+def _month_text(day: PartialDate) -> str:
+    """Return the date without its day, such as 令和5年3月予定. A less precise date is written as on its sheet."""
+    if day.start is None or day.basis != Precision.DAY:
+        return written(day)
+    return format_month(day.start) + day.qualifier
+
+
+def text_from_sheets(
+    key: str, starter: str, layout_code: str, records: Sequence[RecordVersion], write: DateWriter = written
+) -> str:
     """Return the text of a meeting paper's section `key`, taken from the proposal's `records` (記録票).
 
     The text is put under the headings in `starter`. Returns "" if the records have nothing that fits those headings.
+    `write` formats the start date or period.
     """
     kinds = ("out-of-purpose", "provision") if "criterion" in layout_code else layout_code
     sheets = [one for one in records if kind_of(one).code in kinds]
@@ -88,7 +99,7 @@ def text_from_sheets(key: str, starter: str, layout_code: str, records: Sequence
     elif key in _SHEET_FIELDS and layout_code.endswith("-sheet"):
         parts = [_first_filled_values(sheets, _SHEET_FIELDS[key])]
     elif key in ("start", "period", "applied_on"):
-        days = (_dates_text(sheet, key) for sheet in sheets)
+        days = (_dates_text(sheet, key, write) for sheet in sheets)
         parts = ["\n".join(dict.fromkeys(filter(None, days)))]
     if not any(parts) or len(headings) not in (0, len(parts)):
         return ""
@@ -102,7 +113,7 @@ def _volume_sentence(sheets: Sequence[RecordVersion]) -> str:
     return f"対象は、{volume}である。" if volume and volume not in counts.UNKNOWN else ""
 
 
-def _dates_text(sheet: RecordVersion, key: str) -> str:
+def _dates_text(sheet: RecordVersion, key: str, write: DateWriter) -> str:
     """Return a record's (記録票) start date or period as text for a meeting paper's section `key`.
 
     For a version that ends the record (終了), return the end date: its other dates are copied from the version that it
@@ -110,8 +121,8 @@ def _dates_text(sheet: RecordVersion, key: str) -> str:
     """
     if sheet.ends_on:
         return f"{format_date(sheet.ends_on)}で終了"
-    first = _first_filled_values([sheet], _FIELDS[key])
-    last = _first_filled_values([sheet], ["linked_until", "period_to"])
+    first = _first_filled_values([sheet], _FIELDS[key], write)
+    last = _first_filled_values([sheet], ["linked_until", "period_to"], write)
     if key == "period" and first and last:
         return f"{first.removesuffix('から')}から{last.removesuffix('まで')}まで"
     return first
@@ -150,6 +161,6 @@ def _use_forms(sheet: RecordVersion) -> str:
     return "、".join(filter(None, [*forms, sheet.use_forms_other]))
 
 
-def _first_filled_values(sheets: Sequence[RecordVersion], fields: Sequence[str]) -> str:
+def _first_filled_values(sheets: Sequence[RecordVersion], fields: Sequence[str], write: DateWriter = written) -> str:
     values = (next(filter(None, (getattr(sheet, name, "") for name in fields)), "") for sheet in sheets)
-    return "\n".join(dict.fromkeys(value if isinstance(value, str) else written(value) for value in values if value))
+    return "\n".join(dict.fromkeys(value if isinstance(value, str) else write(value) for value in values if value))

@@ -1,5 +1,6 @@
 """A request's case page, which chooses the form for the next step and the letter to show beside it."""
 
+from dataclasses import replace
 from datetime import date
 from functools import cached_property
 from typing import Any, cast
@@ -124,7 +125,20 @@ class RequestCasePage(CasePage[Letter]):
                 return with_next_step(steps, Step(term), Button(term, url))
         is_dismissed = draft and draft.kind == OutcomeKind.DISMISSED  # a dismissal waits for no other step
         steps = sorted(steps, key=lambda one: one.is_open and one.code not in _DECIDING) if is_dismissed else steps
-        return without_barred_sending(self.with_paper(steps) or steps)
+        return without_barred_sending(self.with_paper(steps) or self._with_decision_in_place(steps))
+
+    def _with_decision_in_place(self, steps: list[Step]) -> list[Step]:
+        """Return the steps with the decision's button opening its form on this page, if the copy leads."""
+        now = current_step(steps)
+        if now is None or now.code != StepCode.COPY:
+            return steps
+        url = f"{self.case.get_absolute_url()}?{CHANGE}=1&{KIND}="
+        return [
+            replace(step, button=Button(step.button.label, url))
+            if step.code == StepCode.DECIDE and step.button
+            else step
+            for step in steps
+        ]
 
     def form_step(self, step: Step, button: Button) -> FormStep | None:
         name, letter = Route.of(button.url).name, step.paper
@@ -158,7 +172,7 @@ class RequestCasePage(CasePage[Letter]):
             "tab": self.request.GET.get("tab", ""),
             "sees_course": True,
             "wait": self.wait,
-            "is_appealed": self.is_appealed and case.status == RequestStatus.DECIDED,
+            "is_appealed": self.is_appealed and case.status != RequestStatus.OPEN,
             "offers_change": "decide_request" in self.may and draft_of(case) and not is_writing,
             "changeable": next(changeable, None),
             "issued": self.issued,

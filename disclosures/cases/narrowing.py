@@ -4,14 +4,15 @@ from django.db.models import Case, DateField, F, QuerySet, Value, When
 
 from disclosures.cases.numbers import Number
 from disclosures.models import RequestStatus
+from disclosures.models.requests import APPEALED, STATES
 
 KEPT_ENOUGH = "kept"  # closed, and its retention period is over
-STATES = [*RequestStatus.choices, (KEPT_ENOUGH, "保存年限経過")]
+FILTER_STATES = [*STATES, (KEPT_ENOUGH, "保存年限経過")]
 
 
 def by_urgency(rows: QuerySet) -> QuerySet:
     """What must be decided first on top, then what waits for a 補正, then what is decided, the newest first."""
-    place = {RequestStatus.OPEN: 0, RequestStatus.DECIDED: 1}
+    place = {RequestStatus.OPEN: 0, RequestStatus.DECIDED: 1, APPEALED: 1}
     cases = [When(state=status, then=Value(number)) for status, number in place.items()]
     runs_until = Case(When(state=RequestStatus.OPEN, then=F("due_on")), output_field=DateField())
     ordered = rows.alias(place=Case(*cases, default=Value(2)), runs_until=runs_until)

@@ -132,6 +132,14 @@ def awaits_execution() -> Exists:
     return Exists(owed)
 
 
+def _awaits_execution_after_ruling() -> Exists:
+    """Return a filter for the requests that have won a disclosure on appeal, and have been given nothing since."""
+    since = Execution.objects.standing().filter(outcome=OuterRef("outcome"), executed_on__gte=OuterRef("ruled_on"))
+    won = Appeal.objects.standing().filter(case=OuterRef("pk"), is_by_third_party=False, new_kind__in=SHOWING)
+    won = won.filter(case__authority_lost_on=None, case__death_known_on=None, outcome__is_replaced=False)
+    return Exists(won.filter(~Exists(since.filter(returned_on=None))))
+
+
 def _is_overpaid() -> GreaterThan:
     """Return the requests that hold more money than their executions cost (disclosures.execution.payment_balances)."""
     signed = Case(When(kind=PaymentKind.REFUNDED, then=-F("amount")), default="amount", output_field=IntegerField())
@@ -153,7 +161,7 @@ def _first_open_point() -> Case:
         When(status=RequestStatus.CLOSED, then=Value("")),
         *(When(point.stands(), then=Value(point.code)) for point in POINTS),
         When(status=RequestStatus.OPEN, then=Value(UNDECIDED)),
-        When(awaits_execution(), then=Value(EXECUTE)),
+        When(awaits_execution() | _awaits_execution_after_ruling(), then=Value(EXECUTE)),
         When(_is_overpaid(), then=Value(REFUND)),
         default=Value(DONE),
         output_field=CharField(),

@@ -27,6 +27,8 @@ from registry.disposal.models import DisposalItem
 from registry.records.models.proposals import ShownState
 
 DISPOSAL_KIND = "request"  # what a 廃棄予定一覧 calls them
+APPEALED = "appealed"  # a state that is never stored: an appeal awaits its ruling
+STATES = [*RequestStatus.choices, (APPEALED, "審査請求中")]
 
 
 class Requester(TrackedModel):
@@ -57,14 +59,17 @@ class DisclosureRequestQuerySet(TrackedQuerySet):
         """`state`: the 状態 that the request had on `day`, as its days tell; corrections of them reach back."""
         outcomes = self.model._meta.get_field("outcomes").related_model.objects.standing()
         of_this = outcomes.filter(case=models.OuterRef("pk"), earlier=None)
+        appeals = self.model._meta.get_field("appeals").related_model.objects.standing()
+        unruled = appeals.filter(filed_on__lte=day).exclude(ruled_on__lte=day)
+        is_undecided = Q(status=RequestStatus.OPEN) | Q(models.Exists(of_this.filter(decided_on__gt=day)))
         state = models.Case(
+            models.When(Q(pk__in=unruled.values("case")) & ~is_undecided, then=models.Value(APPEALED)),
             models.When(closed_on__lte=day, then=models.Value(RequestStatus.CLOSED)),
-            models.When(status=RequestStatus.OPEN, then=models.Value(RequestStatus.OPEN)),
-            models.When(models.Exists(of_this.filter(decided_on__gt=day)), then=models.Value(RequestStatus.OPEN)),
+            models.When(is_undecided, then=models.Value(RequestStatus.OPEN)),
             models.When(models.Exists(of_this.exclude(kind__in=ENDINGS)), then=models.Value(RequestStatus.DECIDED)),
             models.When(models.Exists(of_this.filter(kind="deceased")), then=models.Value(RequestStatus.DECEASED)),
             default=models.Value(RequestStatus.WITHDRAWN),
-            output_field=models.CharField(choices=RequestStatus.choices),
+            output_field=models.CharField(choices=STATES),
         )
         return self.annotate(state=state)
 
@@ -88,6 +93,7 @@ class DisclosureRequestQuerySet(TrackedQuerySet):
 # How pages show a state.
 _LOOKS = {
     RequestStatus.OPEN: "accepted",
+    APPEALED: "accepted",
     RequestStatus.DECIDED: "decided",
     RequestStatus.CLOSED: "ended",
     RequestStatus.WITHDRAWN: "withdrawn",
@@ -221,8 +227,8 @@ class DisclosureRequest(HoldsSealed, CountedSaves, DepartmentScoped, TrackedMode
         """The state as pages show it; of rows read `with_state_on` a day, that of the day."""
         if self.erased_on:
             return ShownState("ended", "消去済")
-        status = RequestStatus(getattr(self, "state", self.status))
-        return ShownState(_LOOKS[status], status.label)
+        state = getattr(self, "state", self.status)
+        return ShownState(_LOOKS[state], dict(STATES)[state])
 
     @property
     def lapsed_on(self) -> date | None:

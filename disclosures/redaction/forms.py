@@ -14,7 +14,7 @@ from disclosures.models import Document, Outcome, Tone
 from disclosures.redaction import handover
 from disclosures.redaction.check_forms import ConfirmPagesForm
 from disclosures.redaction.marks import MM
-from disclosures.redaction.requirements import needs_redaction
+from disclosures.redaction.requirements import needs_copy, needs_redaction
 from disclosures.redaction.storage import MOST_BYTES, MOST_PAGES
 from nerima_core.files.errors import TooLarge
 from nerima_core.files.kinds import MEGABYTE
@@ -248,7 +248,9 @@ class PreparedCopyMixin(forms.Form):
         to another request.
         """
         drafts = handover.drafts_of(outcome)
-        self.drafts = [draft for draft in drafts if needs_redaction(draft.document) or draft.is_begun]
+        self.drafts = [
+            draft for draft in drafts if needs_redaction(draft.document) or (draft.is_begun and needs_copy(draft))
+        ]
         self.offers = {one.copy.digest: one for one in reversed(list(handover.offers(self.drafts, user)))}
         if not self.offers and not self.data.get("prepared"):
             return

@@ -10,6 +10,7 @@ from typing import Any
 
 from disclosures.cases import prefetches
 from disclosures.cases.responsible_organs import ResponsibleOrgans
+from disclosures.execution.handovers import document_names
 from disclosures.models import Document, Ground, Letter, LetterKind, OutcomeKind
 from disclosures.redaction.copy_status import RedactionState
 from disclosures.redaction.leak_check import has_originals, hidden_in, names_in
@@ -46,6 +47,19 @@ def sheets_of(documents: Sequence[Document]) -> dict[Document, int | None]:
         one: copy.sheets if one.pk in copied and (copy := RedactionState(one).pending) else one.pages
         for one in documents
     }
+
+
+def count_difference(draft: RedactionState) -> str:
+    """Return a warning if the entered sheet count differs from the attached original, or "".
+
+    There is none once a copy is made, because the letter then counts the copy's sheets.
+    """
+    entered = draft.document.pages
+    pages = len(draft.included)
+    if not entered or entered == pages or draft.pending:
+        return ""
+    name = document_names(draft.case)[draft.document]
+    return f"{name}の枚数（{entered}枚）が、添付された原本（{pages}ページ）と異なります。所管課に確認してください。"
 
 
 def pages_to_cite(letter: Letter) -> list[list[int]]:
@@ -125,7 +139,7 @@ def _known_to_reader(letter: Letter, words: Mapping[str, Any]) -> str:
 
 
 def cautions(letter: Letter, words: Mapping[str, Any]) -> Iterator[str]:
-    """Yield warnings about a draft letter: possibly revealed words or names, and missing page references.
+    """Yield warnings about a draft letter: revealed words or names, sheet counts, and missing page references.
 
     Blacked-out words only get a warning in sections where they may come from the requester or the law.
     """
@@ -136,8 +150,10 @@ def cautions(letter: Letter, words: Mapping[str, Any]) -> Iterator[str]:
             if found and section["key"] not in _QUOTING:
                 yield f"「{heading}」に、墨塗りした語句（{'、'.join(found)}）があります。確認してください。"
     yield from title_cautions(letter, words, "発出")
+    drafts = _drafts(letter)
+    yield from filter(None, map(count_difference, drafts))
     told = {row[0] for row in words.get("marks", [])}
-    lacking = [one for one in _drafts(letter) if one.basis.parts and one.document.pk not in told]
+    lacking = [draft for draft in drafts if draft.basis.parts and draft.document.pk not in told]
     if any(one.marked and not one.unfinished for one in lacking):
         yield "墨塗りが完了しました。下書きを再作成すると、開示しない部分にページが記載されます。"
     elif lacking:

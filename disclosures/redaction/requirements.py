@@ -1,20 +1,37 @@
 """Decide whether a document needs a copy made in the application: for redaction, or for electronic delivery."""
 
+from disclosures.appeals.rules import overturns
 from disclosures.cases import prefetches
-from disclosures.models import Document, Method
+from disclosures.models import CopyState, Document, Method
+from disclosures.redaction.copy_status import RedactionState
+from disclosures.redaction.withheld_parts import basis_of
 
 
 def needs_redaction(document: Document) -> bool:
-    """Return whether the decision that covers this document withholds anything, from it or from another document.
+    """Return whether the decision in force on this document withholds anything, from it or from another document.
 
     Before there is a decision, the withheld parts entered so far count.
     """
     case = document.case
-    documents = {row.pk for row in prefetches.active_rows(case, "documents") if row.outcome_id == document.outcome_id}
-    parts = prefetches.active_rows(case, "withholdings")
-    if any(appeal.new_kind for appeal in prefetches.active_rows(case, "appeals")):
-        parts = [*parts, *prefetches.active_rows(case, "new_withholdings")]
-    return any(part.document_id in documents for part in parts)
+    documents = {
+        row.pk: row for row in prefetches.active_rows(case, "documents") if row.outcome_id == document.outcome_id
+    }
+    if any(map(overturns, prefetches.active_rows(case, "appeals"))):
+        return any(basis_of(row).parts for row in documents.values())
+    # Without a ruling nothing has to be decrypted, which matters in lists of requests.
+    return any(part.document_id in documents for part in prefetches.active_rows(case, "withholdings"))
+
+
+def needs_copy(draft: RedactionState) -> bool:
+    """Return whether a copy has to be made of the document's original, or has been begun.
+
+    Work under an overturned decision does not count, unless an unapproved copy still bars the handover.
+    """
+    if needs_redaction(draft.document) or is_delivered_as_file(draft.document):
+        return True
+    if draft.basis.appeal is None:
+        return draft.is_begun
+    return draft.copy is not None or (draft.latest is not None and draft.latest.state != CopyState.APPROVED)
 
 
 def is_delivered_as_file(document: Document) -> bool:

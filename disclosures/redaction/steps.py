@@ -1,9 +1,10 @@
 """The case page's step for making redacted copies (写しの作成).
 
-It is required only between the notice and the disclosure itself, and never blocks a decision.
+It comes before the decision, which it never blocks, and is required before the disclosure itself.
 """
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from django.urls import reverse
 
@@ -12,8 +13,9 @@ from disclosures.cases.steps.progress import RequestProgress
 from disclosures.kinds import RequestKind
 from disclosures.models import CopyState
 from disclosures.redaction.copy_status import RedactionState
-from disclosures.redaction.requirements import is_delivered_as_file, needs_redaction
-from nerima_core.web.steps import Button, Step, StepLink
+from disclosures.redaction.page_references import count_difference
+from disclosures.redaction.requirements import needs_copy, needs_redaction
+from nerima_core.web.steps import Button, Step, StepLink, current_step
 
 _TITLE = "写しの作成"
 
@@ -30,7 +32,7 @@ def copies(progress: RequestProgress) -> Iterator[Step]:
     attached = {one.document_id for one in progress.rows("originals")}
     named = {document: f"文書{number}" for number, document in enumerate(documents, 1)}
     drafts = [RedactionState(one) for one in documents if one.pk in attached]
-    drafts = [draft for draft in drafts if not draft.basis.obstacle and _is_wanted(draft)]
+    drafts = [draft for draft in drafts if not draft.basis.obstacle and needs_copy(draft)]
     bare = [one for one in documents if one.pk not in attached and one.outcome_id in (None, *awaited)]
     bare = [row for row in bare if needs_redaction(row) and (row.pages or not row.discs)]
     links = [StepLink(f"{named[one.document]}（{one.state[1]}）", one.url) for one in drafts]
@@ -49,5 +51,32 @@ def copies(progress: RequestProgress) -> Iterator[Step]:
         yield Step(_TITLE, code=StepCode.ORIGINALS, optional=True, links=links[1:], button=button)
 
 
-def _is_wanted(draft: RedactionState) -> bool:
-    return needs_redaction(draft.document) or is_delivered_as_file(draft.document) or draft.is_begun
+def with_copy_first(progress: RequestProgress, steps: list[Step]) -> list[Step]:
+    """Return a request's steps with the copy before the decision, whose letter counts the copy's sheets.
+
+    The copy leads until it is made or a decision is drafted. Once the letter has gone for approval, an unfinished copy
+    stays behind the notice, because making it sooner would void the approval.
+    """
+    copy = next((step for step in steps if step.title == _TITLE and step.code != StepCode.ORIGINALS), None)
+    if copy is None:
+        return steps
+    codes = (StepCode.DECIDE, StepCode.APPROVAL, StepCode.DECIDED) if copy.done else (StepCode.DECIDE,)
+    decision = next((step for step in steps if step.code in codes), None)
+    if decision is None or not (copy.done or copy.optional):
+        return steps
+    others = [step for step in steps if step is not copy]
+    if copy.code == StepCode.COPY:
+        is_next = decision is current_step(steps) and decision.paper is None
+        note = "通知書に写しの枚数を記載するため、決裁依頼の前に作成します。" + "".join(_count_differences(progress))
+        copy = replace(copy, optional=not is_next, note=note)
+    others.insert(others.index(decision), copy)
+    return others
+
+
+def _count_differences(progress: RequestProgress) -> Iterator[str]:
+    if not progress.compares:
+        return
+    attached = {original.document_id for original in progress.rows("originals")}
+    for document in progress.rows("documents"):
+        if document.pk in attached and document.outcome_id is None:
+            yield count_difference(RedactionState(document))

@@ -7,18 +7,23 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from disclosures.appeals.services.course import file_appeal, rule_appeal
+from disclosures.appeals.services.hearing import redecide_appeal
 from disclosures.kinds import RequestKind
-from disclosures.models import Referral
+from disclosures.models import LetterKind, OutcomeKind, Referral, Ruling
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.bench.timing import statements
 from nerima_privacy.bench.visitors import Visitor
 from tests.disclosures.factories import PERSON, SUBJECT, received, terms
-from tests.disclosures.standing import closed, decided, row_of
-from tests.disclosures.steps import asked
+from tests.disclosures.letters import drafted, issued, ward
+from tests.disclosures.standing import again, closed, decided, row_of
+from tests.disclosures.steps import ON, asked, executed, notified
 from tests.incidents.pages import signed_in
 from tests.organization.factories import DepartmentFactory, person
 from tests.wards import shared
 from tests.web.test_exports import exported, shown
+from tests.writes import rolled_back
 
 pytestmark = pytest.mark.django_db
 LIST = "request_list"
@@ -150,3 +155,24 @@ def test_a_department_does_not_learn_whom_else_the_office_asked():
         one.name: clerk.get(reverse("request_list"), {"department": one.pk}).context["rows"] for one in (own, other)
     }
     assert (len(found["健康推進課"]), len(found["収納課"])) == (1, 0)
+
+
+def test_a_request_under_appeal_does_not_read_as_closed_nor_as_ready_to_close(office):
+    ward()
+    outcome = notified(received())
+    executed(outcome, on=ON, paid_on=ON)
+    filed_on, ruled_on = ON + timedelta(days=5), ON + timedelta(days=50)
+    by = {"on": ruled_on, "actor": SYSTEM}
+    appeal = file_appeal(outcome, filed_on=filed_on, claim="", **by)
+
+    def states(query=""):
+        return [row.shown_state.label for row in cases(office, query)]
+
+    with rolled_back():  # an earlier register closed requests without waiting for the ruling
+        again(outcome.case).store_as(SYSTEM, action="load_demo", status="closed", closed_on=ON)
+        assert (states(), states(f"?as_of={ON}"), states("?status=closed")) == (["審査請求中"], ["終了"], [])
+    assert states() == states("?status=appealed") == ["審査請求中"]
+    appeal = rule_appeal(appeal, ruled_on=ruled_on, ruling=Ruling.UPHELD, reason="全部を開示する。", **by)
+    redecide_appeal(appeal, kind=OutcomeKind.FULL, decided_on=ruled_on, notified_on=ruled_on, **by)
+    issued(drafted(outcome.case, LetterKind.RULING, ruled_on))
+    assert [(row.shown_state.label, row.waits_for) for row in cases(office)] == [("決定済", "execute")]

@@ -43,7 +43,7 @@ def steps_of(case: DisclosureRequest, may: Collection[str], today: date, *, comp
         *handover.execution_after_ruling(progress),
         *(recipients if is_ruled else []),
     ]
-    steps = _without_early_reasons(steps)
+    steps = redaction.with_copy_first(progress, _without_early_reasons(steps))
     steps += after_decision.closing(progress, is_next=blocking_step(steps) is None)
     steps = handover.with_originals_in_handover(with_work_first(steps, today))
     count = OfficeDays().countdown

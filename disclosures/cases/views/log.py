@@ -18,6 +18,7 @@ from disclosures.deadlines.office_days import OfficeDays
 from disclosures.deadlines.terms import STATUTORY_MAXIMUM
 from disclosures.kinds import RequestKind
 from disclosures.models import DisclosureRequest, Execution, Method, Referral, RequestStatus
+from disclosures.models.requests import STATES
 from disclosures.statistics.behind import Figure, requests_behind
 from disclosures.statistics.columns import decision_columns
 from nerima_core.common.expressions import FirstDayOfFiscalYear
@@ -40,7 +41,7 @@ class FigureFilter(LinkFilter):
         return rows.filter(pk__in=requests_behind(value))
 
 
-_STATES = dict(RequestStatus.choices) | {"erased": "消去済"}
+_STATES = dict(STATES) | {"erased": "消去済"}
 _STATE = Case(When(erased_on__isnull=False, then=Value("erased")), default="state", output_field=CharField())
 
 
@@ -80,7 +81,7 @@ class RequestListView(PartlyCarriedListView):
     create = ("receive_request", "請求を受付")
     filters = [
         SearchFilter(label="番号で検索（例：R6-12）"),
-        SelectFilter("status", "状態", narrowing.STATES),
+        SelectFilter("status", "状態", narrowing.FILTER_STATES),
         ParameterFilter("kind", "種類", RequestKind.choices),
         YearParameter(),
         SelectFilter("department", "所管課", pattern="[0-9]{1,9}"),

@@ -56,7 +56,7 @@ def outdated_yearly_tables(tables: QuerySet[YearlyTable]) -> list[YearlyTable]:
     return [
         table
         for table in tables
-        if table.printed and (table.printed["rows"] != as_it_stands(table)["rows"] or _has_changed_facts(table))
+        if table.printed and (yearly.differs(table.printed, as_it_stands(table)) or _has_changed_facts(table))
     ]
 
 

@@ -8,6 +8,7 @@ a page (`flowed`).
 from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from datetime import date
+from difflib import SequenceMatcher
 from itertools import pairwise, zip_longest
 from typing import Any
 
@@ -17,8 +18,9 @@ from incidents.ditto import DITTO, contract
 from incidents.models import Publication, YearlyTable
 from incidents.models.incidents import NO_LEAK
 from incidents.public_explanation.versions import PublicExplanation
-from incidents.publication import yearly
+from incidents.publication import left_out, yearly
 from nerima_core.common import fiscal_year
+from nerima_core.common.request_cache import request_cache_scope
 from nerima_core.common.wareki import format_date
 from nerima_core.files import issued_pdfs
 from nerima_core.history.fact_snapshots import ChangedFact
@@ -29,6 +31,7 @@ CODE = "incident-table"
 TEMPLATE = "incidents/_sheet_yearly_table.html"
 WITHHELD = "（内容は公表しない）"
 UNCONFIRMED = "（対外説明が未確定）"
+_NO_ROW = "（行なし）"
 _UNKNOWN = "{year}に発生した個人情報に係る事務処理ミスの件数は不明である。"
 _ROW, _DITTO = "row-", "ditto-"  # with its number the name of a row and of its 「同上」, by which their page is found
 _NO_KIND = "no-kind-"  # likewise of an empty 種別 that must not begin a page
@@ -46,6 +49,7 @@ def values(table: YearlyTable) -> Mapping[str, Any]:
     return table.printed if table.printed is not None else as_it_stands(table)
 
 
+@request_cache_scope()
 def as_it_stands(table: YearlyTable, lines: Sequence[yearly.Line] | None = None) -> dict[str, Any]:
     """As `values`, from the accounts of now (`lines`, where they are read already)."""
     found = yearly.lines(table.fiscal_year) if lines is None else lines
@@ -53,6 +57,7 @@ def as_it_stands(table: YearlyTable, lines: Sequence[yearly.Line] | None = None)
         "year": fiscal_year.label(table.fiscal_year),
         "breaks": table.break_numbers,
         "rows": [{"number": line.number, **_row_of(line, table)} for line in found],
+        left_out.KEY: yearly.left_out(table.fiscal_year),
         **({"marks_doubts": True} if _marks_doubts(table) else {}),
         **({"repeats_kind": True} if table.fiscal_year > _LAST_ON_PAPER else {}),
     }
@@ -69,15 +74,25 @@ def has_row(table: YearlyTable, account: PublicExplanation) -> bool:
     return any({"number": row["number"], **cells} == row for row in table.printed["rows"])
 
 
-def changed_rows(before: Sequence[Mapping[str, object]], now: Sequence[Mapping[str, object]]) -> list[ChangedFact]:
-    """For those who may see every incident: what a case says now need not be public."""
-    pairs = enumerate(zip_longest(before, now), 1)
-    return [ChangedFact(f"{number}番", _in_words(old), _in_words(new)) for number, (old, new) in pairs if old != new]
+def changes(printed: Mapping[str, Any], now: Mapping[str, Any]) -> list[ChangedFact]:
+    """Return how the table `now` differs from a published one. A row that only gets another number is no change.
+
+    Show it only to those who may see every incident: what a case says now need not be public.
+    """
+    old, new = ([_in_words(row) for row in values["rows"]] for values in (printed, now))
+    found = []
+    for tag, old_from, old_to, new_from, new_to in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
+        pairs = () if tag == "equal" else zip_longest(old[old_from:old_to], new[new_from:new_to])
+        for offset, (before, after) in enumerate(pairs, 1):
+            number = (new_from if after else old_from) + offset
+            found.append(ChangedFact(f"{number}番", before or _NO_ROW, after or _NO_ROW))
+    if yearly.differs(printed, now) and printed.get(left_out.KEY, []) != now[left_out.KEY]:
+        texts = (left_out.counts_text(values.get(left_out.KEY, ())) or "（なし）" for values in (printed, now))
+        found.append(ChangedFact(left_out.LABEL, *texts))
+    return found
 
 
-def _in_words(row: Mapping[str, Any] | None) -> str:
-    if not row:
-        return "（行なし）"
+def _in_words(row: Mapping[str, Any]) -> str:
     cells = [row["kind"], told_of(row), *row["figures"], row["cause"], *row["departments"]]
     return "／".join(filter(None, cells))
 
@@ -111,7 +126,7 @@ def _cells(account: PublicExplanation, table: YearlyTable) -> dict[str, Any]:
 
 
 def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: object = None) -> dict[str, Any]:
-    """The template's context: sheet, mark, lead, corrections, caption, labels, tables [{rows, groups}].
+    """The template's context: sheet, mark, lead, left_out, corrections, caption, labels, tables [{rows, groups}].
 
     Beside the keys of `values`: page_starts (rows that begin a page), in_full (every cause in words), `cautions`.
     """
@@ -123,6 +138,7 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
         "sheet": {"code": layout["code"], "title": layout["title"]},
         "mark": values.get("mark", ""),
         "lead": (_UNKNOWN if values.get("is_unknown") else phrases["lead" if rows else "none"]).format(year=year),
+        "left_out": left_out.sentence(values.get(left_out.KEY, ())),
         "corrections": [_correction_words(one) for one in values.get("corrections", ())],
         "caption": phrases["caption"],
         "labels": [(name, labels[name]) for name in ("number", "kind", "content", "cause", "departments")],

@@ -1,9 +1,11 @@
 """年度の表: 個人情報に係る事務処理ミス of a fiscal year, as the 運用状況 prints them (表6; domain §5.1, §6.10)."""
 
+from collections import Counter
+from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 
 from incidents.models import (
     AccountVersion,
@@ -12,6 +14,8 @@ from incidents.models import (
     YearlyTable,
 )
 from incidents.public_explanation.versions import PublicExplanation
+from incidents.publication.left_out import KEY as LEFT_OUT
+from incidents.publication.left_out import LeftOut
 from nerima_core.common import fiscal_year
 from nerima_core.common.municipality import current
 from nerima_core.common.request_cache import request_cached
@@ -26,7 +30,36 @@ class Line:
     account: PublicExplanation | None = None
 
 
-_READ = ("kind__name", "status", "publication")  # the columns that decide whether and where it is listed
+# The columns that decide whether and where an incident is listed.
+_READ = ("kind__name", "kind__is_attack", "channel", "occurred_on", "status", "publication")
+_UNDATED = "発生時期が不明のもの"
+
+
+@request_cached
+def _incidents(year: int) -> list[Incident]:
+    """Return the incidents that occurred in the year, and those of unknown date that were noticed in it."""
+    days = (fiscal_year.first_day(year).isoformat(), fiscal_year.last_day(year).isoformat())
+    in_year = Q(noticed_on__start__range=days) | Q(noticed_on__start="", receipt_year=year)
+    cases = Incident.objects.in_fiscal_year(year) | Incident.objects.standing().filter(in_year, occurred_on__start="")
+    return list(
+        cases.select_related("kind").only(*_READ).order_by("kind__position", "kind", "occurred_on__start", "pk")
+    )
+
+
+def _left_out_as(incident: Incident) -> str:
+    """Return the kind under which the table counts the incident as left out, or "" if the table lists it."""
+    if incident.occurred_on.start is None:
+        return _UNDATED
+    if not incident.is_attack:
+        return ""
+    return str(incident.kind.name if incident.kind.is_attack else incident.get_channel_display())
+
+
+def left_out(year: int) -> list[LeftOut]:
+    """Count by kind the year's incidents that the table does not list: the attacks, then those of unknown date."""
+    counts = Counter(filter(None, map(_left_out_as, _incidents(year))))
+    kinds = sorted(counts, key=lambda kind: (kind == _UNDATED, -counts[kind], kind))
+    return [{"kind": kind, "count": counts[kind]} for kind in kinds]
 
 
 @request_cached
@@ -38,8 +71,16 @@ def lines(year: int) -> list[Line]:
     cases = Incident.objects.in_fiscal_year(year).slips()
     versions = {row.incident_id: row for row in AccountVersion.objects.filter(incident__in=cases)}
     accounts = {key: PublicExplanation.of(row) for key, row in versions.items() if row.number}
-    rows = cases.select_related("kind").only(*_READ).order_by("kind__position", "kind", "occurred_on__start", "pk")
+    rows = (row for row in _incidents(year) if not _left_out_as(row))
     return [Line(number, row, accounts.get(row.pk)) for number, row in enumerate(rows, start=1)]
+
+
+def differs(printed: Mapping[str, Any], now: Mapping[str, Any]) -> bool:
+    """Return whether a published table states other facts than the table `now`.
+
+    A table of an earlier release says nothing about what it leaves out, so only its rows are compared.
+    """
+    return any(printed[key] != now.get(key) for key in ("rows", LEFT_OUT) if key in printed)
 
 
 def worded(year: int) -> QuerySet[Incident]:
@@ -55,7 +96,7 @@ def issues(year: int) -> list[Any]:
     """
     found: list[Any] = []
     for row in YearlyTable.history.filter(fiscal_year=year, printed__isnull=False).order_by("history_id"):
-        if row.printed and (not found or found[-1].printed["rows"] != row.printed["rows"]):
+        if row.printed and (not found or differs(found[-1].printed, row.printed)):
             found.append(row)
     return found[::-1]
 

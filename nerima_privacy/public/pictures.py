@@ -8,6 +8,7 @@ from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
 
 from incidents.duties.responsible_organs import organ_key
+from incidents.publication import left_out
 from nerima_core.common import fiscal_year
 from nerima_core.common.chart_tables import COLUMNS, Cell, ChartLine, ChartTable, exported_label, rows
 from nerima_core.common.wareki import format_date
@@ -19,7 +20,7 @@ from nerima_privacy.public.setting import Setting
 from nerima_privacy.reports import errata
 from nerima_privacy.reports.facts import STOCKS
 from nerima_privacy.reports.models import CARRIED_FIGURES, AnnualReport
-from nerima_privacy.reports.pictures import total_picture, with_marks
+from nerima_privacy.reports.pictures import incidents_remark, total_picture, with_marks
 from nerima_privacy.reports.provenance import MARK_KEYS, detail_mark, marked, printed_mark, section_of
 
 
@@ -86,7 +87,7 @@ def _incidents(said: Mapping[str, Any]) -> Iterator[ChartTable]:
     for key, heading in {"kind": "種別", "cause": "原因"}.items():
         found = Counter(row[key] for row in said["incidents"]["rows"])
         lines = [ChartLine(words, [Cell(number)]) for words, number in found.most_common()]
-        remark = "" if lines else "この年度の事故はありません。"
+        remark = incidents_remark(bool(lines), said.get(left_out.KEY, ()))
         yield ChartTable(key, f"事故の{heading}", said["label"], ["件数"], lines, remark)
 
 

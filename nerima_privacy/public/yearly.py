@@ -8,6 +8,7 @@ from django.shortcuts import get_object_or_404
 from django.utils import timezone
 
 from incidents.models import YearlyTable
+from incidents.publication import left_out
 from incidents.publication import sheets as sheet
 from nerima_core.common.municipality import localize
 from nerima_core.printing import output, sheets
@@ -64,6 +65,7 @@ def incident_year_json(request: HttpRequest, year: int) -> HttpResponse:
         "fiscal_year": year,
         "issued_on": table.issued_on.isoformat(),
         "corrections": sheet.values(table).get("corrections", []),
+        "left_out": sheet.values(table).get(left_out.KEY),
         "licence": licence(known),
         "labels": {key: localize(label) for key, label in COLUMNS.items()},
         "rows": sheet.values(table)["rows"],

@@ -8,6 +8,7 @@ class ReportsConfig(AppConfig):
     verbose_name = "運用状況"
 
     def ready(self) -> None:
+        from incidents.publication.signals import table_corrected
         from nerima_core.common import carried_totals
         from nerima_core.dispatches import kinds
         from nerima_core.exchange import registers
@@ -21,6 +22,7 @@ class ReportsConfig(AppConfig):
         from nerima_privacy.reports.provenance import load_carried_totals
         from nerima_privacy.reports.rechecks import ISSUED_REPORTS
         from nerima_privacy.reports.resources import CARRIED_OVER
+        from nerima_privacy.reports.services.errata import follow_corrected_table
         from nerima_privacy.reports.sheets import register_annual_report
         from oversight.safeguards.board import tables
         from registry.records.demo.demo import register_part
@@ -34,3 +36,4 @@ class ReportsConfig(AppConfig):
         reassignment.exempt(VisitedDepartment, "department", "調査を受けたときの課であり、改正ののちも変わらない")
         reassignment.register(VisitFinding, OPEN_FINDINGS)
         tables.register(finding_tables)
+        table_corrected.connect(follow_corrected_table)

@@ -30,7 +30,8 @@ class Check:
 
 def checks(facts: Facts, values: Mapping[str, Any]) -> list[Check]:
     """Those that do not hold first, then warnings, then what is right."""
-    found = [*_sums(values), *_between(facts), *_unlikely(facts), *_unknown(facts, values), *_provenance(facts, values)]
+    found = [*_sums(values), *_between(facts), *_unlikely(facts), *_leak_reports(facts, values)]
+    found += [*_unknown(facts, values), *_provenance(facts, values)]
     return sorted(found, key=lambda check: (check.holds, check.is_warning))
 
 
@@ -66,6 +67,18 @@ def _unlikely(facts: Facts) -> Iterator[Check]:
     if facts.persons.sheets and not facts.persons.is_complete:
         detail = f"{facts.persons.sheets:,}課のうち {facts.persons.submitted:,}課が提出"
         yield Check("状況調査票を提出していない課があります", False, detail, is_warning=True)
+
+
+def _leak_reports(facts: Facts, values: Mapping[str, Any]) -> Iterator[Check]:
+    """Warn of more reports to the Commission than incidents. It can be right: some occurred in an earlier year."""
+    reports = values["figures"].get("leak_reports")
+    listed = facts.provenance.number("incidents")
+    if not reports or listed is None or not _is_printed("leak_reports", values):
+        return
+    incidents = listed + sum(kind["count"] for kind in facts.kinds_left_out)
+    if reports > incidents:
+        detail = f"漏えい等報告 {reports:,}件、事故 {incidents:,}件"
+        yield Check("漏えい等報告の件数が、この年度の事故の件数を上回っています", False, detail, is_warning=True)
 
 
 def unknown_figures(facts: Facts, values: Mapping[str, Any]) -> list[str]:

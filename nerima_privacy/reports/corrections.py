@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from incidents.publication import left_out
 from incidents.publication import sheets as yearly_table
 from nerima_core.common.municipality import localize
 from nerima_core.history.conflicts import Difference
@@ -36,6 +37,8 @@ def corrections(report: AnnualReport, declarations: Declarations | None = None) 
     now[survey_coverage.KEY] = survey_coverage.coverage(facts) if survey_coverage.KEY in issued else None
     # One that marked its carried-over figures is compared in the same words.
     now["is_plain"] = issued.get("is_plain", "carried_over" not in issued)
+    if left_out.KEY not in issued:  # a report of an earlier release said nothing about what it leaves out
+        del now[left_out.KEY]
     found = between(dict(places(issued)), dict(places(now)))
     if facts.persons.is_complete or not survey_coverage.is_being_corrected(report.fiscal_year):
         return found
@@ -72,6 +75,14 @@ def places(values: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
                     yield "　".join(filter(None, where)), f"{number:,}"
     yield from _reviews(values["reviews"], figure_words(carried.get("reviews"), "件", mark))
     yield from _incidents(values["incidents"], figure_words(carried.get("incidents"), "件", mark))
+    if kinds := values.get(left_out.KEY):
+        yield left_out.LABEL, left_out.counts_text(kinds)
+
+
+def incident_places(*tables: Mapping[str, Any] | None) -> set[str]:
+    """Return the places of a report that the log of incidents decides, given states of its 表6."""
+    rows = {place for table in (None, *tables) for place, _ in _incidents(table, "")}
+    return {*rows, left_out.LABEL, _UNITS["leak_reports"][0]}
 
 
 def _reviews(tables: list[Mapping[str, Any]] | None, total: str) -> Iterator[tuple[str, str]]:

@@ -10,14 +10,19 @@ from datetime import date
 from typing import Any
 
 from django.db.models import Count, Q
+from django.utils import timezone
 
 from disclosures.statistics.reading import figures_of
 from disclosures.statistics.tables import Figures
 from incidents.models import Statement, YearlyTable
+from incidents.publication import left_out, yearly
 from incidents.publication import sheets as yearly_table
 from nerima_core.common import fiscal_year
 from nerima_core.common.municipality import current
 from nerima_core.common.request_cache import request_cached
+from nerima_core.dispatches.models import Dispatch
+from nerima_core.organization import features
+from nerima_privacy.reports.models import ReportedRegister
 from nerima_privacy.reports.provenance import Declarations, Provenance
 from oversight.assessments import reading as assessments
 from oversight.assessments.reading import Reviewed
@@ -28,6 +33,7 @@ from registry.records.models import LinkageVersion, OutsourcingVersion
 from registry.records.surveys import surveys
 from registry.records.surveys.surveys import Totals
 
+PAPER_KIND = "annual-report"
 STOCKS: Mapping[str, Any] = {
     "activities": ActivityVersion,
     "files": PersonalFileVersion,
@@ -68,6 +74,24 @@ class Facts:
     def incident_count(self) -> int | None:
         """The rows of 表6; that a year had none, its issued 表6 or the office's word alone can say."""
         return None if self.provenance.differs("incidents") else self.provenance.number("incidents")
+
+    @property
+    def kinds_left_out(self) -> list[left_out.LeftOut]:
+        """The incidents that 表6 leaves out; counted now if an earlier release issued it without saying so."""
+        stated: list[left_out.LeftOut] | None = self.incidents.get(left_out.KEY)
+        return yearly.left_out(self.year) if stated is None else stated
+
+    @property
+    def is_before_the_move(self) -> bool:
+        """Whether the year, or its beginning, was not kept in this application."""
+        return bool(self.provenance.carried) or current().began_after(fiscal_year.first_day(self.year))
+
+    @property
+    def awaits_table(self) -> bool:
+        """Whether 表6 is yet to be published, which issuing the report then does."""
+        # A year from before the move may have no case to print, and an empty 表6 would say that there was none.
+        prints_no_case = not self.incident_count and self.is_before_the_move
+        return self.table.issued_on is None and not prints_no_case and features.is_on("incidents")
 
     @property
     def _predates_files(self) -> bool:
@@ -123,6 +147,33 @@ def facts_of(year: int, *, as_recorded: bool = False, declarations: Declarations
         incidents=incidents,
         provenance=provenance,
     )
+
+
+def facts_to_issue(year: int) -> Facts:
+    """Return the facts as the report will state them once it is issued.
+
+    Publishing 表6 makes the year's count of incidents final. A report that goes out with it must already say so, or
+    the head would approve other words than are issued.
+    """
+    return _with_final_table(facts_of(year))
+
+
+def draft_facts(year: int, declarations: Declarations | None = None) -> Facts:
+    """Return `facts_to_issue`, except that an empty log means "unknown" until the office asks for approval."""
+    facts = facts_of(year, declarations=declarations)
+    final = _with_final_table(facts)
+    if final is facts or facts.incidents["rows"]:
+        return final
+    return final if Dispatch.objects.of(PAPER_KIND, year).exclude(approval="").exists() else facts
+
+
+def _with_final_table(facts: Facts) -> Facts:
+    if timezone.localdate() <= facts.last_day or not facts.awaits_table:
+        return facts
+    known = facts.provenance
+    counted = {**known.counted, "incidents": len(facts.incidents["rows"])}
+    final = replace(known, counted=counted, trusted=known.trusted | {ReportedRegister.INCIDENTS})
+    return replace(facts, provenance=final)
 
 
 @request_cached

@@ -7,7 +7,7 @@ from typing import Any
 from incidents.cases import figures
 from incidents.models import ActorKind, Certainty, Quantity, YearlyTable
 from incidents.publication import sheets as yearly_table
-from incidents.publication import told
+from incidents.publication import told, yearly
 
 IS_AS_RECORDED = "公表した表6は、いまの記録と同じである"  # released
 
@@ -39,7 +39,7 @@ def checks(table: YearlyTable) -> list[dict[str, Any]]:
     """Whether an issued table still says what the log says: a case may have been cancelled or put right since."""
     if table.printed is None:
         return []
-    return [{"rule": IS_AS_RECORDED, "holds": texts(table) == yearly_table.as_it_stands(table)["rows"]}]
+    return [{"rule": IS_AS_RECORDED, "holds": not yearly.differs(table.printed, yearly_table.as_it_stands(table))}]
 
 
 def _actor(words: str) -> str:

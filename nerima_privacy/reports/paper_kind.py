@@ -3,6 +3,7 @@
 It is identified by its fiscal year, because it has no row until it is first saved.
 """
 
+from collections.abc import Mapping
 from datetime import date
 from typing import Any
 
@@ -19,12 +20,20 @@ from nerima_core.history.write_context import Actor
 from nerima_core.organization.municipality import organ_name
 from nerima_privacy.reports import sheets, survey_coverage
 from nerima_privacy.reports.corrections import between, places
+from nerima_privacy.reports.facts import PAPER_KIND, facts_to_issue
 from nerima_privacy.reports.models import AnnualReport
 from nerima_privacy.reports.services import annual
 
 
+def _values(report: AnnualReport) -> Mapping[str, Any]:
+    """Return what the report said when it was issued, or what it would say if it were issued now."""
+    if report.printed is not None:
+        return sheets.values(report)
+    return sheets.as_it_stands(report, facts_to_issue(report.fiscal_year))
+
+
 class AnnualReports(PaperKind):
-    code, label, model = annual.PAPER_KIND, "運用状況", AnnualReport
+    code, label, model = PAPER_KIND, "運用状況", AnnualReport
     has_harmless_title = True
     action, route, read_action = "issue_annual_report", "annual_report", "annual_report"
     print_route = "print_annual_report"
@@ -46,7 +55,7 @@ class AnnualReports(PaperKind):
 
     def page(self, row: Any, options: Options) -> str:
         note = options.get("remark", "").strip().replace("\r\n", "\n")
-        return sheets.fragment(row, {**sheets.values(row), "note": note})
+        return sheets.fragment(row, {**_values(row), "note": note})
 
     def layout_use(self, row: AnnualReport, options: Options) -> LayoutUse | None:
         if row.printed is not None:
@@ -54,7 +63,7 @@ class AnnualReports(PaperKind):
         layouts = sheets.wording_of(row)
 
         def read_values() -> dict[str, object]:
-            values = sheets.values(row)
+            values = _values(row)
             figures = [words for _, words in places(values)]
             return {**values, "incident_layout": layouts[yearly_table.CODE], "worded_figures": figures}
 
@@ -66,13 +75,13 @@ class AnnualReports(PaperKind):
         They serve only to show what has changed. Until the report is issued, its page is rendered from the current
         registers.
         """
-        return [Fact(place, place, words) for place, words in places(sheets.values(row))]
+        return [Fact(place, place, words) for place, words in places(_values(row))]
 
     def changes(self, row: AnnualReport, dispatch: Dispatch) -> list[ChangedFact]:
         """Return how the report differs from the snapshot in `dispatch`, including table rows that were added or
         removed.
         """
-        found = between(dict(old.values()), dict(places(sheets.values(row)))) if (old := dispatch.made_from) else []
+        found = between(dict(old.values()), dict(places(_values(row)))) if (old := dispatch.made_from) else []
         return [ChangedFact(one.label, one.before, one.after) for one in found]
 
     def cautions(self, row: AnnualReport) -> list[str]:

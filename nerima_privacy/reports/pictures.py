@@ -13,6 +13,7 @@ from disclosures.statistics.reading import figures_of
 from disclosures.statistics.tables import Figures
 from incidents.cases import narrowing
 from incidents.models import Incident, YearlyTable
+from incidents.publication import left_out, yearly
 from nerima_core.common import fiscal_year
 from nerima_core.common.chart_tables import UNKNOWN, Cell, ChartLine, ChartTable
 from nerima_core.common.wareki import format_date
@@ -164,16 +165,24 @@ def _band(days: int | None) -> str:
 def _incidents(kinds: list[ChartLine], causes: list[ChartLine], provenance: Provenance, year: int) -> list[ChartTable]:
     """事故 by 種別 and by 原因."""
     label, total = fiscal_year.label(year), provenance.number("incidents")
+    kinds_left_out = yearly.left_out(year)
     if provenance.differs("incidents"):
         return [total_picture("incidents", "事故", label, total, CARRIED_OVER)]
+    remark = _UNKNOWN if total is None else incidents_remark(bool(total), kinds_left_out)
     if total:
         what = marked(label, PROVISIONAL if "incidents" in provenance.provisional else "")
         return [
-            ChartTable("kind", "事故の種別", what, ["件数"], kinds),
-            ChartTable("cause", "事故の原因の分類", what, ["件数"], causes),
+            ChartTable("kind", "事故の種別", what, ["件数"], kinds, remark),
+            ChartTable("cause", "事故の原因の分類", what, ["件数"], causes, remark),
         ]
-    words = _UNKNOWN if total is None else "この年度の事故はありません。"
-    return [ChartTable("incidents", "事故", marked(label, provenance.mark("incidents")), [], [], words)]
+    return [ChartTable("incidents", "事故", marked(label, provenance.mark("incidents")), [], [], remark)]
+
+
+def incidents_remark(has_rows: bool, kinds_left_out: Sequence[left_out.LeftOut]) -> str:
+    """Return the remark of a chart of the year's incidents: that it has none, and what it leaves out."""
+    if not kinds_left_out:
+        return "" if has_rows else "この年度の事故はありません。"
+    return ("" if has_rows else "この年度の事務処理ミスはありません。") + left_out.chart_remark(kinds_left_out)
 
 
 def _slips_by(field: str, parameter: str, year: int) -> list[ChartLine]:

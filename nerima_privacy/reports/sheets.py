@@ -17,6 +17,7 @@ from django.utils.safestring import SafeString
 from disclosures.statistics import comparing
 from disclosures.statistics import printed as words
 from incidents.models import YearlyTable
+from incidents.publication import left_out
 from incidents.publication import sheets as yearly_table
 from nerima_core.common import fiscal_year, regime
 from nerima_core.common.municipality import current
@@ -26,7 +27,7 @@ from nerima_core.organization import features
 from nerima_core.printing import output, pdf, sheets
 from nerima_core.printing.sheets import Sheet, register
 from nerima_privacy.reports import survey_coverage
-from nerima_privacy.reports.facts import Facts, facts_of
+from nerima_privacy.reports.facts import Facts, draft_facts
 from nerima_privacy.reports.models import AnnualReport
 from nerima_privacy.reports.provenance import CARRIED_OVER, PROVISIONAL, detail_mark, mark_in, marked, printed_mark
 from nerima_privacy.reports.texts import BLOCKS, FIGURES, figure_words, pieces
@@ -55,7 +56,7 @@ def as_it_stands(report: AnnualReport, facts: Facts | None = None) -> dict[str, 
     And the keys of `Provenance.as_data`. Plain values, fit to be frozen; a figure or a table that nobody knows is None.
     From `facts` where they are read.
     """
-    facts = facts or facts_of(report.fiscal_year)
+    facts = facts or draft_facts(report.fiscal_year)
     asked, policy = facts.requests, AssessmentPolicy.objects.as_of(facts.last_day).first()
     is_under_the_act = regime.on(facts.last_day).regime == regime.Regime.ACT
     provenance = facts.with_figures_of_the_act() if is_under_the_act else facts.provenance
@@ -75,6 +76,7 @@ def as_it_stands(report: AnnualReport, facts: Facts | None = None) -> dict[str, 
         "remark": words.remark(asked) if asked else "",
         "reviews": None if facts.reviews is None or not features.is_on("reviews") else _reviews(facts.reviews),
         "incidents": None if facts.incident_count is None else dict(facts.incidents),
+        left_out.KEY: facts.kinds_left_out if features.is_on("incidents") else [],
         "note": report.remark,
         **({"omitted": off} if (off := [key for key in SECTIONS if not features.is_on(key)]) else {}),
         # What was issued without this key keeps its sentences.
@@ -142,7 +144,7 @@ def wording_of(report: AnnualReport) -> dict[str, Any]:
 
 def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: object = None) -> dict[str, Any]:
     """The template's context: sheet, mark, unfinished, lead, tables, remark, sections, reviews, incidents, leaks,
-    legend, note, anchor.
+    left_out, legend, note, anchor.
 
     Beside the keys of `as_it_stands`: `incident_layout`, `links` (for a screen), and what the layout of 表6 asks for.
     """
@@ -178,10 +180,11 @@ def context(values: Mapping[str, Any], layout: Mapping[str, Any], baseline: obje
                 "caption": caption(
                     phrases["review_table"].format(kind=table["kind"], count=len(table["rows"])), "reviews"
                 ),
-                "rows": [row | {"url": _named(links.get("works", ""), row["name"])} for row in table["rows"]],
+                "rows": [row | {"url": _named(links.get("reviews", ""), row["name"])} for row in table["rows"]],
             }
             for table in values.get("reviews") or ()
         ],
+        "left_out": left_out.sentence(values.get(left_out.KEY, ())),
         "leaks": say(texts["leaks"]),
         "incidents": _incidents(values, caption, say(_no_incidents(values, phrases))),
         "legend": legend(values),
@@ -236,7 +239,7 @@ def _shown(table: Mapping[str, Any], links: Mapping[str, str]) -> dict[str, Any]
 
 
 def _named(url: str, name: str) -> str:
-    return f"{url}?{urlencode({'q': name})}" if url else ""
+    return f"{url}&{urlencode({'q': name})}" if url else ""
 
 
 def _incidents(values: Mapping[str, Any], caption: Any, unknown: Sequence[Any]) -> dict[str, Any]:

@@ -15,24 +15,40 @@ from nerima_core.common.municipality import localize
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.steps import awaits_request, with_approval_request_button
 from nerima_core.organization import features
+from nerima_core.web.blockers import Blocker
 from nerima_core.web.steps import Button, Step, StepLink
+from nerima_privacy.reports import incident_table
 from nerima_privacy.reports.carry_over_forms import DeclareRegistersForm, ReportFiguresForm
 from nerima_privacy.reports.checks import Check, mismatches, open_figures, unknown_figures
-from nerima_privacy.reports.facts import Facts
+from nerima_privacy.reports.facts import PAPER_KIND, Facts
 from nerima_privacy.reports.models import AnnualReport, ReportedRegister
 from nerima_privacy.reports.provenance import register_of, section_of
-from nerima_privacy.reports.services.annual import PAPER_KIND, awaits_table, is_before_the_move, is_over_by
+from nerima_privacy.reports.services.annual import is_over_by
 from nerima_privacy.reports.services.carry_over import Completions
 
 ACTIONS = (
     "edit_annual_report",
     "issue_annual_report",
     "declare_registers",
-    "publish_yearly_table",
+    "edit_yearly_table",
     "enter_report_figures",
 )
 _OBSTACLES_SHOWN = 3
-_YEAR, _TABLE, _ISSUE = "年度の集計", "事故の年度別一覧の公表", "発行"
+_YEAR = "年度の集計"
+_TABLE = "事故の年度別一覧"
+_ISSUE = "発行"
+
+
+def table_obstacles(facts: Facts, today: date) -> list[Blocker]:
+    """Return what keeps the unpublished table of incidents (表6) from going out with the report."""
+    return obstacles(facts.year, today) if facts.awaits_table and facts.incidents["rows"] else []
+
+
+def _blocked(title: str, found: Sequence[Blocker], links: Sequence[StepLink]) -> Step:
+    shown = found[:_OBSTACLES_SHOWN]
+    reasons = "".join(blocker.words for blocker in shown if not blocker.url)
+    fixes = [StepLink(blocker.words, blocker.url) for blocker in shown if blocker.url]
+    return Step(title, note=f"公表の前に{len(found):,}件の対応が必要です。{reasons}", links=[*fixes, *links])
 
 
 @dataclass(frozen=True)
@@ -56,10 +72,15 @@ class Preparation:
         """Whether the fiscal year has ended."""
         return is_over_by(self.facts.year, self.today)
 
+    @cached_property
+    def obstacles(self) -> list[Blocker]:
+        """The work on incidents that must be done before the report is issued."""
+        return table_obstacles(self.facts, self.today)
+
     @property
     def is_ready(self) -> bool:
         """Whether the annual report can be issued, possibly with a note that explains a mismatch."""
-        return self.is_over and self.has_layout and not awaits_table(self.facts)
+        return self.is_over and self.has_layout and not self.obstacles
 
     def steps(self) -> list[Step]:
         """Return the steps to issuing the annual report.
@@ -87,7 +108,7 @@ class Preparation:
         It is shown only until figures are first entered. A user who does not know them can still issue the report.
         """
         asked, year = open_figures(self.facts, self.sheet), self.facts.year
-        is_first = is_before_the_move(self.facts) and not self.facts.provenance.carried
+        is_first = self.facts.is_before_the_move and not self.facts.provenance.carried
         if not (self.is_over and is_first and None in asked.values() and "enter_report_figures" in self.may):
             return None
         url = reverse("enter_report_figures", args=[year])
@@ -141,40 +162,39 @@ class Preparation:
 
     def _table(self) -> Step:
         year, published_on = self.facts.year, self.facts.table.issued_on
-        links = [StepLink("一覧の内容", f"{reverse('incident_year')}?year={year}")]
+        page = reverse("incident_year", query={"year": year})
+        links = [StepLink("一覧の内容", page)]
+        if published_on and not all(check["holds"] for check in incident_table.checks(self.facts.table)):
+            return self._correction(page)
         if published_on:
             pending = publication.pending_note("public_incident_year", year)
             links.append(StepLink("公表ページ", reverse("public_incident_year", args=[year])))
-            return Step(_TABLE, done=True, note=f"{format_date(published_on)}に公表{pending}", links=links)
-        if self.report.issued_on or not awaits_table(self.facts):
+            return Step(f"{_TABLE}の公表", done=True, note=f"{format_date(published_on)}に公表{pending}", links=links)
+        if self.report.issued_on or not self.facts.awaits_table:
             return self._no_table()
+        title = f"{_TABLE}の作成"
         if not self.is_over:
-            return Step(_TABLE, note="年度の終了後に公表できます。", links=links)
-        if "publish_yearly_table" not in self.may:
-            return Step(_TABLE, note=localize("情報公開課が公表します。"), links=links)
+            return Step(title, note="年度の終了後に確定します。", links=links)
+        if self.obstacles:
+            return _blocked(title, self.obstacles, links)
         cases = len(self.facts.incidents["rows"])
-        if cases and (found := obstacles(year, self.today)):
-            shown = found[:_OBSTACLES_SHOWN]
-            note = f"公表の前に{len(found):,}件の対応が必要です。" + "".join(one.words for one in shown if not one.url)
-            return Step(_TABLE, note=note, links=[*(StepLink(one.words, one.url) for one in shown if one.url), *links])
-        following = reverse("issue_annual_report", args=[year]) if self.has_layout else self.report.get_absolute_url()
-        button = Button(
-            "事故の年度別一覧を公表",
-            reverse("publish_yearly_table", args=[year]),
-            post=True,
-            fields={"next": following},
-        )
-        note = f"{cases:,}件を本日付けで公表します。" if cases else "該当する事故がないことを、本日付けで公表します。"
-        step = Step(_TABLE, note=note, links=links, button=button)
-        if self._can_request_approval():
-            return with_approval_request_button(step, following, "一覧を公表して運用状況の決裁依頼", publish_table=1)
-        return step
+        subject = f"{cases:,}件を" if cases else "該当する事故がないことを"
+        return Step(title, done=True, note=f"{subject}、運用状況の発行と同時に公表します。", links=links)
+
+    def _correction(self, page: str) -> Step:
+        """Return the step that corrects the published table, and with it the errata of an issued report."""
+        title = f"{_TABLE}の訂正"
+        if "edit_yearly_table" not in self.may:
+            return Step(title, note=localize("情報公開課が訂正します。"), links=[StepLink("一覧の内容", page)])
+        if found := obstacles(self.facts.year, self.today):
+            return _blocked(title, found, [StepLink("一覧の内容", page)])
+        return Step(title, note="公表した後に、事故の記録が変わりました。", button=Button("一覧を訂正", page))
 
     def _no_table(self) -> Step:
         if self.report.issued_on or self.facts.provenance.number("incidents") is not None:
-            return Step(_TABLE, unneeded=True, note="利用開始前の年度で、掲載する事故がありません。")
+            return Step(f"{_TABLE}の公表", unneeded=True, note="利用開始前の年度で、掲載する事故がありません。")
         note = "利用開始前の期間は記録がありません。件数を入力しない場合は、「不明」と記載します。"
-        return Step(_TABLE, unneeded=True, note=note, links=self._figures_link())
+        return Step(f"{_TABLE}の公表", unneeded=True, note=note, links=self._figures_link())
 
     def _can_request_approval(self) -> bool:
         """Return whether the step can offer a button that requests the report's approval (決裁) directly.
@@ -200,10 +220,11 @@ class Preparation:
         if not self.is_ready:
             return Step(
                 _ISSUE,
-                note="事故の年度別一覧の公表後に発行できます。" if self.is_over else "年度の終了後に発行できます。",
+                note="事故の年度別一覧の作成後に発行できます。" if self.is_over else "年度の終了後に発行できます。",
             )
         if "issue_annual_report" not in self.may:
             return Step(_ISSUE, note=localize("情報公開課が発行します。"))
         button = Button("内容を確認して発行", reverse("issue_annual_report", args=[self.facts.year]))
-        step = Step(_ISSUE, note="発行後は、数値と本文を変更できません。", button=button)
+        together = "事故の年度別一覧も同時に公表します。" if self.facts.awaits_table else ""
+        step = Step(_ISSUE, note=f"{together}発行後は、数値と本文を変更できません。", button=button)
         return with_approval_request_button(step, button.url) if self._can_request_approval() else step

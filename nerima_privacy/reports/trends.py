@@ -96,7 +96,7 @@ def _by_year(years: Sequence[int], declarations: Declarations) -> list[Provenanc
             found[year] |= {"out_of_purpose_persons": uses, "provision_persons": provisions}
     told = set(YearlyTable.objects.exclude(issued_on=None).values_list("fiscal_year", flat=True))
     counts = {str(year): Count("pk", filter=Q(pk__in=Incident.objects.in_fiscal_year(year))) for year in years}
-    by_year = Incident.objects.aggregate(**counts)
+    by_year = Incident.objects.slips().aggregate(**counts)
     for year in years:
         if by_year[str(year)] or year in told:  # as Facts.incident_count
             found[year]["incidents"] = by_year[str(year)]

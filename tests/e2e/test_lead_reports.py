@@ -24,7 +24,7 @@ def test_the_yearly_report_is_issued_in_four_pages(ward, is_asked):
     walk = Walk(page)
     walk.start("前年度の運用状況")
     ward.picture(page, "report-steps")
-    walk.next("一覧を公表して運用状況の決裁依頼" if is_asked else "事故の年度別一覧を公表")
+    walk.next("決裁依頼" if is_asked else "内容を確認して発行")
     heads = approve(ward, walk) if is_asked else 0
     expect(page.get_by_role("region", name="印刷プレビュー")).to_contain_text(fiscal_year.label(year))
     walk.next("発行してPDFを作成")

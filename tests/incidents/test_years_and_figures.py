@@ -217,6 +217,5 @@ class TestFiveCases:
         for case in cases:
             accepted(case)
         assert publish in office.get(page).content.decode()
-        for asked, led in (("/reports/", "/reports/"), ("//example.invalid/", page)):
-            assert office.post(publish, {"next": asked}).headers["Location"] == led
+        assert [office.post(publish).headers["Location"] for _ in range(2)] == [page, page]
         assert [row.issued_on for row in YearlyTable.history.all()] == [timezone.localdate()]

@@ -35,7 +35,6 @@ EVENT_BUTTONS = {
     ("publish_migrated_files", "一括公表"): "PublicEntry.published_on",
     ("publish_opinion", "公開"): "OpinionPublication.published_on",
     ("publish_minutes", "公開"): "Minutes.published_on",
-    ("publish_yearly_table", "事故の年度別一覧を公表"): "YearlyTable.issued_on",
     ("record_appeal_event", "執行停止の申立てがあった"): "AppealEvent.happened_on",
     ("record_appeal_event", "申立人に結果を通知した"): "AppealEvent.happened_on",
     ("record_distribution", "送付を登録*"): "Distribution.distributed_on",

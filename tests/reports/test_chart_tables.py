@@ -7,17 +7,19 @@ import pytest
 from django.urls import reverse
 
 from nerima_core.common.chart_tables import rows
+from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role, User
 from nerima_privacy.bench.visitors import Visitor
 from nerima_privacy.reports.annual import annual_report
 from nerima_privacy.reports.pictures import pictures
+from oversight.assessments.models import Assessment
 from tests.exported import read_table
 from tests.markup import unindented
 from tests.wards import standing_ward
 
 pytestmark = pytest.mark.django_db
 TODAY = date(2026, 6, 1)
-STATEMENTS = 31  # nine of them count the rows of 異動一覧
+STATEMENTS = 32  # nine of them count the rows of 異動一覧
 LINK = re.compile(r'<td class="num r"><a href="([^"]+)">([0-9,]+)</a>')
 
 
@@ -64,3 +66,13 @@ def test_a_linked_figure_leads_to_a_list_of_as_many_rows(ward):
 def test_a_year_costs_the_same_number_of_statements_whatever_is_registered(ward, django_assert_num_queries, year):
     with django_assert_num_queries(STATEMENTS):
         list(rows(pictures(year, TODAY)))
+
+
+def test_a_name_in_the_tables_of_reviews_leads_to_its_assessment(ward):
+    office = Visitor(User.objects.filter(assignments__role=Role.OFFICE).earliest("pk"))
+    review = Assessment.objects.filter(reviewed_on__range=("2021-04-01", "2022-03-31")).earliest("pk")
+    review.store_as(SYSTEM, action="load_demo", printed_name="見本の印字名")
+    page = office.get(f"{reverse('annual_report')}?year=2021").content.decode()
+    (url,) = re.findall(r'<a href="([^"]+)">見本の印字名</a>', page)
+    table = read_table("a.csv", office.get(f"{url.replace('&amp;', '&')}&export=csv-utf8").content)
+    assert [review.work.name in str(row) for row in table.rows] == [True]

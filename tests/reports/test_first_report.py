@@ -15,7 +15,6 @@ from nerima_core.organization.models import Role, Ward
 from nerima_privacy.public.models import PublicPolicy
 from nerima_privacy.reports.annual import annual_report
 from nerima_privacy.reports.facts import facts_of
-from nerima_privacy.reports.services.annual import awaits_table
 from tests.incidents.factories import known
 from tests.organization.factories import person
 from tests.public.factories import public_policy
@@ -61,12 +60,12 @@ def test_figures_that_are_all_unknown_get_no_tick(client):
 
 
 def test_no_table_is_awaited_of_a_year_that_began_before_the_start_unless_it_has_a_case():
-    assert [awaits_table(facts_of(year)) for year in (BEFORE, FIRST, FIRST + 1)] == [False, False, True]
+    assert [facts_of(year).awaits_table for year in (BEFORE, FIRST, FIRST + 1)] == [False, False, True]
     assert annual_report(FIRST)["incidents"] is None
     declared(incidents=FIRST)
     assert annual_report(FIRST)["incidents"] == []
     known("R5.6.1")
-    assert awaits_table(facts_of(BEFORE))
+    assert facts_of(BEFORE).awaits_table
 
 
 def test_the_table_of_a_year_before_the_first_case_is_published_and_says_where():

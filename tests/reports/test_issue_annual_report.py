@@ -80,9 +80,10 @@ def test_is_marked_as_a_draft_until_it_is_issued():
 
 
 def test_waits_for_the_end_of_the_year_and_for_the_table_of_incidents():
-    with pytest.raises(DomainError, match="年度別一覧が公表されていません"):
+    incident = reported(occurred_on="R6.5.1")
+    with pytest.raises(DomainError, match="1番は、受付前です"):
         issued()
-    table_issued()
+    cancel_incident(incident, reason="事故ではなかった", actor=SYSTEM)
     for day in (date(2025, 3, 31), TODAY + timedelta(days=1)):
         with pytest.raises(ValidationError) as refusal:
             issued(issued_on=day)

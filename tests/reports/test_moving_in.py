@@ -12,7 +12,7 @@ from django.core.management import call_command
 from django.urls import reverse
 
 from incidents.cases.services.reporting import accept_incident
-from nerima_core.history.errors import DomainError
+from incidents.models import YearlyTable
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.services import name_ward
@@ -112,10 +112,9 @@ def test_carried_over_figures_replace_the_counts_and_details_that_do_not_add_up_
 
 
 def test_a_year_from_before_the_move_is_issued_and_published_without_marks(client):
-    with pytest.raises(DomainError, match="年度別一覧が公表されていません"):
-        issued(2015)
     carried(2015, activities=480, incidents=28)
     issued(2015)
+    assert not YearlyTable.objects.exists()
     PublicPolicy(publishes_reports=True).save_as(SYSTEM, action="edit_reference", reason="試験のため")
     page = client.get(reverse("public_report", args=[2015])).content.decode()
     assert ("事務処理ミスは、28件である。" in page, "移行値" in page, "請求者" in page) == (True, False, False)

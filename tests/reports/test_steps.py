@@ -15,7 +15,7 @@ from tests.registry.factories import registered_activity
 from tests.reports.factories import declared, layouts, table_issued
 
 pytestmark = pytest.mark.django_db
-TABLE = "事故の年度別一覧の公表"
+TABLE = "事故の年度別一覧の作成"
 
 
 def steps(client, year=2024):
@@ -31,7 +31,7 @@ def test_a_step_that_cannot_be_taken_says_why_and_has_no_button():
     found = steps(office)
     assert current_step(found.values()) is None
     assert found[TABLE].links[0].url.startswith(case.get_absolute_url())
-    assert found["発行"].note == "事故の年度別一覧の公表後に発行できます。"
+    assert found["発行"].note == "事故の年度別一覧の作成後に発行できます。"
     assert not office.get("/reports/2024/issue/").context["is_ready"]
 
 

@@ -4,6 +4,7 @@ from typing import Any
 
 from django import forms
 
+from incidents.models import YearlyTable
 from nerima_core.web.forms import TwoColumnLockForm, date_field, textarea_field
 
 
@@ -25,7 +26,7 @@ class YearlyTableForm(TwoColumnLockForm):
         label="公表する訂正の理由",
         required=False,
         max_length=200,
-        help_text="表の内容が変わる場合に、「○月○日訂正」とともに公開されます。",
+        help_text="表の内容が変わる場合に、「○月○日訂正」とともに公開され、発行済みの運用状況の正誤表にも載ります。",
     )
 
     def __init__(self, *args: Any, is_published: bool, **kwargs: Any) -> None:
@@ -36,3 +37,15 @@ class YearlyTableForm(TwoColumnLockForm):
     def arguments(self) -> dict[str, Any]:
         """The service's arguments."""
         return {"reason": ""} | self.cleaned_data
+
+
+class CorrectionForm(YearlyTableForm):
+    """The edit form of a published table with only the reasons shown, for correcting it to the current records."""
+
+    def __init__(self, *, table: YearlyTable) -> None:
+        kept = ("breaks", "issued_on", "note", "lock")
+        super().__init__(initial={name: getattr(table, name) for name in kept}, is_published=True)
+        for name in kept:
+            self.fields[name].widget = forms.HiddenInput()
+        self.fields["reason"].required = True
+        self.fields["reason"].help_text = "変更履歴に残します。公開されません。"

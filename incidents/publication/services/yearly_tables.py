@@ -12,6 +12,7 @@ from incidents.models import IncidentStatus, YearlyTable
 from incidents.public_explanation.status import with_unready_explanation
 from incidents.publication import yearly
 from incidents.publication.sheets import CODE, as_it_stands
+from incidents.publication.signals import table_corrected
 from incidents.statements.staff_names import require_no_staff_names
 from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import format_date
@@ -66,10 +67,14 @@ def edit_yearly_table(
             raise NotReady([fault.words for fault in faults])
         require_no_staff_names([("「注記」", note), ("「公表する訂正の理由」", public_reason)])
         told["corrections"] = _corrections(table, told, public_reason, on)
+    before = table.printed
     table.printed = told if issued_on else None
     table.save_as(actor, action=action, reason=reason)
     if issued_on:
         issued_pdfs.keep(CODE, table, actor=actor)
+        if before and yearly.differs(before, told):
+            reasons = {"reason": reason, "public_reason": public_reason}
+            table_corrected.send(YearlyTable, table=table, before=before, on=on, actor=actor, **reasons)
     return table
 
 
@@ -88,6 +93,13 @@ def publish_yearly_table(year: int, *, on: date, actor: Actor) -> YearlyTable:
     return edit_yearly_table(year, issued_on=on, reason="", on=on, actor=actor, action="publish_yearly_table", **kept)
 
 
+def require_publishable(table: YearlyTable, on: date) -> None:
+    """Raise NotReady or NamesStaff if publishing the table on the day `on` would."""
+    if faults := obstacles(table.fiscal_year, on):
+        raise NotReady([fault.words for fault in faults])
+    require_no_staff_names([("「注記」", table.note)])
+
+
 def obstacles(year: int, on: date, lines: Sequence[yearly.Line] | None = None) -> list[Blocker]:
     """What `publish_yearly_table` would refuse first on the day `on`; `lines`: the year's, if read already."""
     if on <= fiscal_year.last_day(year):
@@ -100,7 +112,7 @@ def _corrections(table: YearlyTable, told: Mapping[str, Any], reason: str, on: d
     if table.printed is None:
         return []
     before = table.printed.get("corrections", [])
-    return before if table.printed["rows"] == told["rows"] else [*before, {"on": on.isoformat(), "reason": reason}]
+    return [*before, {"on": on.isoformat(), "reason": reason}] if yearly.differs(table.printed, told) else before
 
 
 def _unready(year: int, lines: Sequence[yearly.Line]) -> list[Blocker]:

@@ -8,13 +8,12 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
 from django.utils import timezone
-from django.utils.http import url_has_allowed_host_and_scheme
 from django.views.decorators.http import require_GET
 
 from incidents.models import Incident, YearlyTable
+from incidents.publication import left_out, yearly
 from incidents.publication import sheets as sheet
-from incidents.publication import yearly
-from incidents.publication.forms.years import YearlyTableForm
+from incidents.publication.forms.years import CorrectionForm, YearlyTableForm
 from incidents.publication.services import yearly_tables as services
 from nerima_core.common import fiscal_year
 from nerima_core.common.text import parse_pk
@@ -40,18 +39,21 @@ def incident_year(request: HttpRequest) -> HttpResponse:
     formers = issues[1:] if table.printed else issues
     former = next((one for one in formers if str(one.history_id) == request.GET.get("issue")), None)
     told = former.printed if former else table.printed or now
+    obstacles = services.obstacles(year, today, lines) if may else []
+    may_correct = "edit_yearly_table" in may and not (former or obstacles) and yearly.differs(told, now)
     context = {
         "table": table,
+        "correction": CorrectionForm(table=table) if may_correct else None,
         "label": fiscal_year.label(year),
         "years": years,
-        "fragment": sheet.fragment(table, told, today) if told["rows"] else "",
-        "changes": [] if former else sheet.changed_rows(told["rows"], now["rows"]),
+        "fragment": sheet.fragment(table, told, today) if told["rows"] or told.get(left_out.KEY) else "",
+        "changes": [] if former else sheet.changes(told, now),
         "formers": formers,
         "former": former,
         "count": len(lines),
         "may": may,
         "unknown": services.UNKNOWN_YEAR if not table.issued_on and yearly.is_unknown(year) else "",
-        "obstacles": services.obstacles(year, today, lines) if may else [],
+        "obstacles": obstacles,
     }
     return render(request, "incidents/incident_year.html", context)
 
@@ -101,12 +103,6 @@ class PublishYearlyTableView(YearlyTableView, ActionView):
 
     def get_shown_rows(self) -> list[Model]:
         return [self.object, *Incident.objects.occurred_in(self.object.fiscal_year).only("pk")]
-
-    def get_back_url(self) -> str:
-        """The page of this site that `next` names: the yearly report has this step too."""
-        asked = self.request.POST.get("next", "")
-        is_local = asked.startswith("/") and asked.isprintable() and url_has_allowed_host_and_scheme(asked, None)
-        return asked if is_local else super().get_back_url()
 
 
 def year_choices(asked: str, on: date) -> list[tuple[int, str, bool]]:

@@ -17,8 +17,9 @@ from nerima_core.organization.demo import SAMPLE
 from nerima_core.organization.models import Role
 from nerima_privacy.home.demo.registers import FIRST_YEAR
 from nerima_privacy.home.demo.scenario import Scenario
+from nerima_privacy.reports.facts import PAPER_KIND
 from nerima_privacy.reports.models import AnnualReport
-from nerima_privacy.reports.services.annual import PAPER_KIND, issue_annual_report
+from nerima_privacy.reports.services.annual import issue_annual_report
 from nerima_privacy.reports.services.carry_over import record_carried_over
 from registry.activities.demo import MARK
 

@@ -3,13 +3,14 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date
+from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
+from incidents.publication.services.yearly_tables import publish_yearly_table, require_publishable
 from nerima_core.common import fiscal_year
-from nerima_core.common.municipality import current
 from nerima_core.common.validators import MAX_TEXT
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.services import approvals, issuance
@@ -21,11 +22,9 @@ from nerima_core.history.write_context import Actor
 from nerima_core.organization import features, rules
 from nerima_privacy.reports import checks, sheets
 from nerima_privacy.reports.annual import data_of
-from nerima_privacy.reports.facts import Facts, facts_of
+from nerima_privacy.reports.facts import PAPER_KIND, Facts, facts_of, facts_to_issue
 from nerima_privacy.reports.models import AnnualReport, ReportStatus
 from nerima_privacy.reports.texts import BLOCKS, unknown_places
-
-PAPER_KIND = "annual-report"
 
 
 class DoesNotAddUp(DomainError):
@@ -86,8 +85,8 @@ def issue_annual_report(
 ) -> AnnualReport:
     """運用状況の発行: frozen with its figures, its words and the wording of the day, and kept as PDF; `on` is today.
 
-    Raises DomainError, StaleEdit, DoesNotAddUp, and ValidationError for a day before the year's end
-    or in the future.
+    An unpublished 表6 is published with it. Raises DomainError, StaleEdit, DoesNotAddUp, NotReady, and ValidationError
+    for a day before the year's end or in the future.
     """
     rules.require_action(actor, "issue_annual_report")
     report = _locked(year)
@@ -98,8 +97,11 @@ def issue_annual_report(
         raise ValidationError({"issued_on": f"発行日は、本日（{format_date(on)}）までの日にしてください。"})
     report.remark = _typed(remark)
     facts = facts_of(year)
+    if facts.awaits_table:  # first, so that the approval is compared with the very rows that are frozen
+        publish_yearly_table(year, on=issued_on, actor=actor)
+        facts = facts_of(year)
     told = sheets.as_it_stands(report, facts)
-    _require_ready(facts, checks.checks(facts, told), report.remark)
+    _require_sums(facts, told, report.remark)
     layouts = sheets.wording_of(report)
     anchor = Anchor.now(timezone.now()).printed
     given = {"particulars": replace(particulars, sent_on=issued_on), "options": {"remark": report.remark}}
@@ -115,10 +117,13 @@ def issue_annual_report(
 def require_ready(year: int, remark: str, on: date, actor: Actor) -> None:
     """Raise as `issue_annual_report` would today."""
     rules.require_action(actor, "issue_annual_report")
-    report, facts = _locked(year), facts_of(year)
+    report = _locked(year)
+    facts = facts_to_issue(year)
     if not is_over_by(year, on):
         raise DomainError("年度が終了していないため、決裁は依頼できません。")
-    _require_ready(facts, checks.checks(facts, sheets.as_it_stands(report, facts)), _typed(remark))
+    if facts.awaits_table:
+        require_publishable(facts.table, on)
+    _require_sums(facts, sheets.as_it_stands(report, facts), _typed(remark))
 
 
 def is_over_by(year: int, day: date) -> bool:
@@ -126,22 +131,8 @@ def is_over_by(year: int, day: date) -> bool:
     return day > fiscal_year.last_day(year)
 
 
-def is_before_the_move(facts: Facts) -> bool:
-    """Whether the year, or its beginning, was not kept in this application."""
-    return bool(facts.provenance.carried) or current().began_after(fiscal_year.first_day(facts.year))
-
-
-def awaits_table(facts: Facts) -> bool:
-    """Whether 表6 has to be published before the report is issued."""
-    # A year from before the move may have no case to print, and an empty 表6 would say that there was none.
-    prints_no_case = not facts.incident_count and is_before_the_move(facts)
-    return facts.table.issued_on is None and not prints_no_case and features.is_on("incidents")
-
-
-def _require_ready(facts: Facts, found: Sequence[checks.Check], remark: str) -> None:
-    if awaits_table(facts):  # the words of 表6 are looked at when it is published
-        raise DomainError("事故の年度別一覧が公表されていません。先に「発行の手順」で公表してください。")
-    if (faults := checks.mismatches(found)) and not remark:
+def _require_sums(facts: Facts, values: Mapping[str, Any], remark: str) -> None:
+    if (faults := checks.mismatches(checks.checks(facts, values))) and not remark:
         raise DoesNotAddUp(faults)
 
 

@@ -1,16 +1,17 @@
 """Publishes and withdraws the errata (正誤表) of an issued annual report. The report itself is never modified."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import date
 
 from django.db import transaction
 
+from incidents.models import YearlyTable
 from nerima_core.history.conflicts import Difference
 from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from nerima_privacy.reports import errata
-from nerima_privacy.reports.corrections import corrections
+from nerima_privacy.reports.corrections import corrections, incident_places
 from nerima_privacy.reports.models import AnnualReport, Erratum
 from nerima_privacy.reports.services.meeting_papers import updating_papers
 
@@ -70,6 +71,32 @@ def withdraw_errata(year: int, *, rows: Collection[Erratum], reason: str, on: da
             row.withdrawn_on = on
             row.save_as(actor, action="withdraw_errata", reason=reason)
     return found
+
+
+def follow_corrected_table(
+    *,
+    table: YearlyTable,
+    before: Mapping[str, object],
+    reason: str,
+    public_reason: str,
+    on: date,
+    actor: Actor,
+    **signal: object,
+) -> None:
+    """Bring the errata of the year's issued report in line with its corrected table of incidents (表6).
+
+    Differences that come from other registers are left for the office to publish.
+    """
+    report = AnnualReport.objects.select_for_update().of_year(table.fiscal_year)
+    if report.printed is None:
+        return
+    places = incident_places(report.printed["sheet"]["incidents"], before, table.printed)
+    differences = [difference for difference in corrections(report) if difference.label in places]
+    published = [row for row in errata.in_effect(report) if row.place in places]
+    if outdated := errata.outdated(differences, published):
+        withdraw_errata(report.fiscal_year, rows=outdated, reason=reason, on=on, actor=actor)
+    if chosen := errata.unpublished(differences, errata.in_effect(report)):
+        publish_errata(report.fiscal_year, chosen=chosen, note=public_reason, on=on, actor=actor)
 
 
 def _locked(year: int) -> AnnualReport:

@@ -5,7 +5,6 @@ from collections.abc import Mapping
 from functools import partial
 from typing import Any
 
-from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
@@ -14,19 +13,16 @@ from django.utils.functional import cached_property
 from django.views.decorators.http import require_GET
 
 from incidents.models import IncidentKind
-from incidents.publication.services.yearly_tables import publish_yearly_table
 from nerima_core.common import charts, fiscal_year, list_exports
 from nerima_core.common.chart_tables import exported_label
 from nerima_core.common.list_exports import Export
 from nerima_core.common.request_cache import with_request_cache
 from nerima_core.common.tables.numeric_cells import FigureText
-from nerima_core.common.views import htmx_redirect
 from nerima_core.dispatches.views.mixins import IssueMixin
 from nerima_core.organization import features, rules
 from nerima_core.printing import catalog, output
 from nerima_core.printing.errors import NoLayout
 from nerima_core.printing.responses import pdf_response
-from nerima_core.web.error_handling import errors_to_message
 from nerima_core.web.routes import may_follow
 from nerima_core.web.service_views import ServiceFormView
 from nerima_core.web.word import word_response
@@ -35,14 +31,14 @@ from nerima_privacy.reports.carry_over_forms import ReportFiguresForm
 from nerima_privacy.reports.checks import checks, mismatches, open_figures
 from nerima_privacy.reports.corrections import corrections
 from nerima_privacy.reports.exports import FIGURES, INCIDENTS, figure_rows
-from nerima_privacy.reports.facts import Facts, facts_of
+from nerima_privacy.reports.facts import PAPER_KIND, Facts, draft_facts, facts_to_issue
 from nerima_privacy.reports.forms import EditReportForm, IssueReportForm
 from nerima_privacy.reports.links import links_of
 from nerima_privacy.reports.models import AnnualReport
 from nerima_privacy.reports.provenance import CARRIED_OVER, PROVISIONAL, Declarations
 from nerima_privacy.reports.services import annual as services
 from nerima_privacy.reports.services.carry_over import enter_report_figures
-from nerima_privacy.reports.steps import ACTIONS, Preparation
+from nerima_privacy.reports.steps import ACTIONS, Preparation, table_obstacles
 from nerima_privacy.reports.texts import shown_text
 from nerima_privacy.reports.years import choose_year
 from registry.activities import statistics
@@ -58,7 +54,7 @@ def annual_report(request: HttpRequest) -> HttpResponse:
     year, years, year_error = choose_year(request.GET.get("year", ""), today)
     report = AnnualReport.objects.of_year(year)
     declarations = Declarations()
-    facts = facts_of(year, declarations=declarations)
+    facts = draft_facts(year, declarations)
     told = report.printed["sheet"] if report.printed else sheets.as_it_stands(report, facts)
     if list_exports.requested_format(request) and not year_error:
         appeals = report.printed["data"]["appeals"] if report.printed else facts.provenance.number("appeals")
@@ -66,7 +62,8 @@ def annual_report(request: HttpRequest) -> HttpResponse:
     compared = trends.years_up_to(year, 2)
     links = {code: url for code, url in links_of(facts).items() if may_follow(request.user, url)}
     paper, found = _paper(report, told, links), checks(facts, told)
-    may = {name for name in ACTIONS if rules.may(request.user, name) and report.printed is None}
+    actions = ACTIONS if report.printed is None else ["edit_yearly_table"]
+    may = {name for name in actions if rules.may(request.user, name)}
     differences, published = corrections(report, declarations), errata.in_effect(report)
     context = {
         "steps": Preparation(report, facts, told, found, may, today, "fragment" in paper, request).steps(),
@@ -183,18 +180,18 @@ class EnterFiguresView(ReportFormView):
         return {}
 
     def form_options(self) -> dict[str, Any]:
-        facts = facts_of(self.kwargs["year"])
+        facts = draft_facts(self.kwargs["year"])
         return {"year": facts.year, "asked": open_figures(facts, sheets.as_it_stands(self.object, facts))}
 
     def get_next_url(self, result: Any) -> str:
         """To the page of issue, unless a step comes first."""
         year = self.kwargs["year"]
-        is_next = self.object.issued_on is None and not services.awaits_table(facts_of(year))
+        is_next = self.object.issued_on is None and not table_obstacles(facts_to_issue(year), self.today)
         return reverse("issue_annual_report", args=[year]) if is_next else self.get_back_url()
 
 
 class IssueAnnualReportView(IssueMixin, ReportFormView):
-    paper_kind, printed_fields = services.PAPER_KIND, ("remark",)
+    paper_kind, printed_fields = PAPER_KIND, ("remark",)
     form_class = IssueReportForm
     service = services.issue_annual_report
     heading = "運用状況の発行"
@@ -205,18 +202,10 @@ class IssueAnnualReportView(IssueMixin, ReportFormView):
     def get_initial(self) -> dict[str, Any]:
         return {"issued_on": self.today, "lock": self.object.lock}
 
-    def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        if "publish_table" not in request.POST:
-            return super().post(request, *args, **kwargs)
-        with errors_to_message(request):
-            table = publish_yearly_table(self.kwargs["year"], on=self.today, actor=self.user)
-            messages.success(request, f"{table}を公表しました。")
-            return super().post(request, *args, **kwargs)
-        return htmx_redirect(request, self.get_back_url())
-
     @cached_property
     def preparation(self) -> Preparation:
-        report, facts = self.object, facts_of(self.kwargs["year"])
+        report = self.object
+        facts = facts_to_issue(self.kwargs["year"])
         told = report.printed["sheet"] if report.printed else sheets.as_it_stands(report, facts)
         return Preparation(report, facts, told, [] if report.printed else checks(facts, told), (), self.today)
 
@@ -229,6 +218,7 @@ class IssueAnnualReportView(IssueMixin, ReportFormView):
         return {
             **paper,
             "checks": [one for one in preparation.checks if not one.holds],
+            "awaits_table": preparation.facts.awaits_table,
             "is_ready": preparation.is_ready and "fragment" in paper and self.object.printed is None,
         }
 
@@ -245,6 +235,7 @@ def annual_report_trends(request: HttpRequest) -> HttpResponse:
         "label": fiscal_year.label(last),
         "choices": choices,
         "year_error": year_error,
+        "counts_incidents": features.is_on("incidents"),
         "has_marks": any(any(line.marks) for line in found),
         "years": [(year, fiscal_year.label(year).removesuffix("年度")) for year in years],
         "lines": found,

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from django.db.models import Q, QuerySet
+from django.db.models import QuerySet
 
 from incidents.models import (
     AccountVersion,
@@ -31,35 +31,20 @@ class Line:
 
 
 # The columns that decide whether and where an incident is listed.
-_READ = ("kind__name", "kind__is_attack", "channel", "occurred_on", "status", "publication")
-_UNDATED = "発生時期が不明のもの"
+_READ = ("kind__name", "kind__is_attack", "channel", "status", "publication")
 
 
 @request_cached
 def _incidents(year: int) -> list[Incident]:
-    """Return the incidents that occurred in the year, and those of unknown date that were noticed in it."""
-    days = (fiscal_year.first_day(year).isoformat(), fiscal_year.last_day(year).isoformat())
-    in_year = Q(noticed_on__start__range=days) | Q(noticed_on__start="", receipt_year=year)
-    cases = Incident.objects.in_fiscal_year(year) | Incident.objects.standing().filter(in_year, occurred_on__start="")
-    return list(
-        cases.select_related("kind").only(*_READ).order_by("kind__position", "kind", "occurred_on__start", "pk")
-    )
-
-
-def _left_out_as(incident: Incident) -> str:
-    """Return the kind under which the table counts the incident as left out, or "" if the table lists it."""
-    if incident.occurred_on.start is None:
-        return _UNDATED
-    if not incident.is_attack:
-        return ""
-    return str(incident.kind.name if incident.kind.is_attack else incident.get_channel_display())
+    cases = Incident.objects.in_fiscal_year(year).select_related("kind").only(*_READ)
+    return list(cases.order_by("kind__position", "kind", "occurred_on__start", "pk"))
 
 
 def left_out(year: int) -> list[LeftOut]:
-    """Count by kind the year's incidents that the table does not list: the attacks, then those of unknown date."""
-    counts = Counter(filter(None, map(_left_out_as, _incidents(year))))
-    kinds = sorted(counts, key=lambda kind: (kind == _UNDATED, -counts[kind], kind))
-    return [{"kind": kind, "count": counts[kind]} for kind in kinds]
+    """Count the year's attacks, which the table does not list, by their kind or else by their channel."""
+    attacks = (row for row in _incidents(year) if row.is_attack)
+    counts = Counter(str(row.kind.name if row.kind.is_attack else row.get_channel_display()) for row in attacks)
+    return [{"kind": kind, "count": counts[kind]} for kind in sorted(counts, key=lambda kind: (-counts[kind], kind))]
 
 
 @request_cached
@@ -71,7 +56,7 @@ def lines(year: int) -> list[Line]:
     cases = Incident.objects.in_fiscal_year(year).slips()
     versions = {row.incident_id: row for row in AccountVersion.objects.filter(incident__in=cases)}
     accounts = {key: PublicExplanation.of(row) for key, row in versions.items() if row.number}
-    rows = (row for row in _incidents(year) if not _left_out_as(row))
+    rows = (row for row in _incidents(year) if not row.is_attack)
     return [Line(number, row, accounts.get(row.pk)) for number, row in enumerate(rows, start=1)]
 
 

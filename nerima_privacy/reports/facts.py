@@ -20,9 +20,10 @@ from incidents.publication import sheets as yearly_table
 from nerima_core.common import fiscal_year
 from nerima_core.common.municipality import current
 from nerima_core.common.request_cache import request_cached
-from nerima_core.dispatches.models import Dispatch
+from nerima_core.dispatches import kinds
+from nerima_core.dispatches.services.locks import dispatch_for_draft
 from nerima_core.organization import features
-from nerima_privacy.reports.models import ReportedRegister
+from nerima_privacy.reports.models import AnnualReport, ReportedRegister
 from nerima_privacy.reports.provenance import Declarations, Provenance
 from oversight.assessments import reading as assessments
 from oversight.assessments.reading import Reviewed
@@ -164,7 +165,7 @@ def draft_facts(year: int, declarations: Declarations | None = None) -> Facts:
     final = _with_final_table(facts)
     if final is facts or facts.incidents["rows"]:
         return final
-    return final if Dispatch.objects.of(PAPER_KIND, year).exclude(approval="").exists() else facts
+    return final if dispatch_for_draft(kinds.get(PAPER_KIND), AnnualReport(fiscal_year=year)).approval else facts
 
 
 def _with_final_table(facts: Facts) -> Facts:

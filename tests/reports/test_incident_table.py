@@ -32,7 +32,7 @@ from tests.writes import refused
 
 pytestmark = pytest.mark.django_db
 REPORT = "/reports/?year=2024"
-LEFT_OUT = "このほかの事故（不正アクセス1件、ランサムウェア1件、発生時期が不明のもの1件）"
+LEFT_OUT = "このほかの事故（ランサムウェア1件、不正アクセス1件）"
 
 
 def _office():
@@ -60,8 +60,6 @@ def test_every_output_says_which_kinds_are_left_out_and_counts_the_same_incident
     slip()
     attack()
     known("R6.8.1", channel=Channel.RANSOMWARE)
-    known("R6.9.1", occurred_on="不明", noticed_on="R6.9.1")
-    known("R7.9.1", occurred_on="不明", noticed_on="R7.9.1")
     issued()
     public = ("public_report", "public_incident_year", "public_report_pictures")
     pages = [Client().get(reverse(name, args=[2024])).text for name in public]

@@ -21,7 +21,9 @@ def counts_text(kinds: Sequence[LeftOut]) -> str:
 
 def sentence(kinds: Sequence[LeftOut]) -> str:
     """Return the sentence that the yearly table and the annual report print, or "" if nothing is left out."""
-    return f"このほかの事故（{counts_text(kinds)}）は、事務処理ミスの件数に含めず、掲載していない。" if kinds else ""
+    if not kinds:
+        return ""
+    return f"このほかの事故（{counts_text(kinds)}）は、個人情報に係る事務処理ミスに数えず、掲載していない。"
 
 
 def chart_remark(kinds: Sequence[LeftOut]) -> str:

@@ -99,7 +99,7 @@ ASSESSMENT_FIELDS = (
 # 運用状況: the keys of what an issued report says (reports.sheets.as_it_stands), each a part of its paper.
 REPORT_KEYS = (
     "year", "label", "at_end", "ward", "review_body", "texts", "figures", "appeals", "tables", "remark", "reviews",
-    "incidents", "note", "carried_over", "carried_over_source", "provisional", "omitted", "counts_unknown",
+    "incidents", "left_out", "note", "carried_over", "carried_over_source", "provisional", "omitted", "counts_unknown",
     "is_plain", "survey_coverage",
 )  # fmt: skip
 ACTIVITY_CHOICES = [(field.key, field.page_label or field.label) for field in ACTIVITY_FIELDS]

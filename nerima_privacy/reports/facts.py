@@ -21,6 +21,7 @@ from nerima_core.common import fiscal_year
 from nerima_core.common.municipality import current
 from nerima_core.common.request_cache import request_cached
 from nerima_core.dispatches import kinds
+from nerima_core.dispatches.models import Mode, approval_mode
 from nerima_core.dispatches.services.locks import dispatch_for_draft
 from nerima_core.organization import features
 from nerima_privacy.reports.models import AnnualReport, ReportedRegister
@@ -165,6 +166,8 @@ def draft_facts(year: int, declarations: Declarations | None = None) -> Facts:
     final = _with_final_table(facts)
     if final is facts or facts.incidents["rows"]:
         return final
+    if approval_mode() != Mode.IN_APPLICATION:
+        return facts
     return final if dispatch_for_draft(kinds.get(PAPER_KIND), AnnualReport(fiscal_year=year)).approval else facts
 
 

@@ -182,7 +182,7 @@ def incidents_remark(has_rows: bool, kinds_left_out: Sequence[left_out.LeftOut])
     """Return the remark of a chart of the year's incidents: that it has none, and what it leaves out."""
     if not kinds_left_out:
         return "" if has_rows else "この年度の事故はありません。"
-    return ("" if has_rows else "この年度の事務処理ミスはありません。") + left_out.chart_remark(kinds_left_out)
+    return ("" if has_rows else "個人情報に係る事務処理ミスはありません。") + left_out.chart_remark(kinds_left_out)
 
 
 def _slips_by(field: str, parameter: str, year: int) -> list[ChartLine]:

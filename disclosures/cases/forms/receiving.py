@@ -157,7 +157,7 @@ class ReceiveRequestForm(PersonFields, RequestForm):
     )
     field_order = (
         "received_on", "intake", "kind", "requester_kind", "name", "kana", "birth_date", "phone",
-        "postcode", "address", "is_resident", "subject", "department", "proofs",
+        "postcode", "address", "is_resident", "subject", "proofs", "department",
     )  # fmt: skip
 
     def __init__(self, *args: Any, same_as: DisclosureRequest | None = None, **kwargs: Any) -> None:

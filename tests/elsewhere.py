@@ -21,7 +21,7 @@ def address_of(name: str) -> str:
 
 
 @contextmanager
-def another_machine(folder: Path) -> Iterator[dict[str, str]]:
+def another_machine(folder: Path, template: str = "template1") -> Iterator[dict[str, str]]:
     """Its environment; the database goes in the end, `folder` stays."""
     folder.mkdir()
     place = {"VAR_DIR": str(folder), "DJANGO_SETTINGS_MODULE": "nerima_privacy.settings.test"}
@@ -29,7 +29,7 @@ def another_machine(folder: Path) -> Iterator[dict[str, str]]:
         yield place
         return
     with psycopg.connect(settings.DATABASE_URL, autocommit=True) as server:
-        server.execute(f"CREATE DATABASE {DATABASE}")
+        server.execute(f"CREATE DATABASE {DATABASE} TEMPLATE {template}")
         try:
             yield place | {"DATABASE_URL": address_of(DATABASE)}
         finally:

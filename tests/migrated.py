@@ -7,7 +7,7 @@ import subprocess
 import sys
 import tempfile
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from pathlib import Path
 
 import psycopg
@@ -18,11 +18,18 @@ from tests.kept import digest, kept
 from tests.upgrade.sources import migration_files
 
 PREFIX, UNFINISHED = "migrated_", "migrating"
+# Besides the migrations, these files decide what a new database contains.
+MAKERS = (
+    "requirements.txt",
+    "nerima_core/common/initial_schema.py",
+    "nerima_core/common/management/commands/migrate.py",
+    "nerima_core/history/triggers.py",
+)
 
 
 def template() -> str:
     """What a new test database begins as a copy of: a file on SQLite, a database of the same server on PostgreSQL."""
-    state = digest([settings.BASE_DIR / "requirements.txt", *migration_files()])
+    state = digest([*(settings.BASE_DIR / name for name in MAKERS), *migration_files()])
     return _database(state) if settings.DATABASE_URL else str(kept("migrated", state, _make_file))
 
 
@@ -50,7 +57,7 @@ def copy(folder: Path) -> Iterator[str]:
 def _make_file(path: Path) -> None:
     with tempfile.TemporaryDirectory() as folder:
         _migrate(VAR_DIR=folder)
-        with sqlite3.connect(Path(folder) / "test.sqlite3") as made:
+        with closing(sqlite3.connect(Path(folder) / "test.sqlite3")) as made:
             made.execute("VACUUM INTO ?", [str(path)])
 
 

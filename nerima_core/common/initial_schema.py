@@ -5,12 +5,16 @@ An empty database needs only the final state of an app whose migrations do nothi
 migration that has nothing to do on empty tables keeps its app on this path with `elidable=True`, as for squashing.
 """
 
+from typing import NamedTuple
+
+from django.apps.registry import Apps
 from django.db import migrations
 from django.db.backends.base.base import BaseDatabaseWrapper
 from django.db.migrations.executor import MigrationExecutor
 from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.operations.fields import FieldOperation
 from django.db.migrations.operations.models import IndexOperation, ModelOperation
+from django.db.migrations.recorder import MigrationRecorder
 
 from nerima_core.common.migrating import CreateModels, Relabel
 from nerima_core.common.schema_version import project_labels
@@ -18,25 +22,35 @@ from nerima_core.common.schema_version import project_labels
 _SCHEMA_OPERATIONS = (CreateModels, Relabel, ModelOperation, FieldOperation, IndexOperation)
 
 
-def create_initial_schema(connection: BaseDatabaseWrapper) -> int:
-    """Apply all migrations to a database that has none, and return their number; 0 for any other database."""
+class InitialSchema(NamedTuple):
+    """The migrations that were applied to an empty database, in their order, and the models that they result in."""
+
+    applied: list[migrations.Migration]
+    apps: Apps
+
+
+def create_initial_schema(connection: BaseDatabaseWrapper) -> InitialSchema | None:
+    """Apply all migrations to a database that has none. Return None if Django's own `migrate` must handle it."""
+    if MigrationRecorder(connection).applied_migrations():
+        return None
     executor = MigrationExecutor(connection)
     loader = executor.loader
-    if loader.applied_migrations:
-        return 0
+    if loader.detect_conflicts():
+        return None
     graph = loader.graph
+    plan = executor.migration_plan(graph.leaf_nodes())
     replayed = _apps_to_replay(loader)
     executor.migrate([leaf for leaf in graph.leaf_nodes() if leaf[0] in replayed])
-    models = loader.project_state().apps.get_models()
+    apps = loader.project_state().apps
     with connection.schema_editor() as editor:
-        for model in models:
+        for model in apps.get_models():
             if model._meta.app_label not in replayed and model._meta.can_migrate(connection):
                 editor.create_model(model)
         for key, migration in sorted(graph.nodes.items()):
             if migration.app_label not in replayed:
                 for app, name in [*migration.replaces, key]:
                     executor.recorder.record_applied(app, name)
-    return len(graph.nodes)
+    return InitialSchema([migration for migration, _ in plan], apps)
 
 
 def _apps_to_replay(loader: MigrationLoader) -> set[str]:

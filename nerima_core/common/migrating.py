@@ -3,6 +3,7 @@
 from typing import Any
 
 from django.db.backends.base.schema import BaseDatabaseSchemaEditor
+from django.db.migrations import AlterField
 from django.db.migrations.operations.base import Operation
 from django.db.migrations.state import ProjectState
 
@@ -21,7 +22,10 @@ class _GroupedOperations(Operation):
     def state_forwards(self, app_label: str, state: ProjectState) -> None:
         vars(state).pop("apps", None)  # Django renders them again on demand
         for operation in self.operations:
-            operation.state_forwards(app_label, state)
+            self._change_state(operation, app_label, state)
+
+    def _change_state(self, operation: Operation, app_label: str, state: ProjectState) -> None:
+        operation.state_forwards(app_label, state)
 
 
 class CreateModels(_GroupedOperations):
@@ -62,6 +66,13 @@ class Relabel(_GroupedOperations):
     related models, and hundreds of them add minutes to an upgrade. tests/common/test_migrating.py checks that the group
     contains nothing else.
     """
+
+    def _change_state(self, operation: Operation, app_label: str, state: ProjectState) -> None:
+        if isinstance(operation, AlterField) and operation.preserve_default and not operation.field.is_relation:
+            # Django would search all models for references to the field, only to decide which to render again.
+            state.models[app_label, operation.model_name_lower].fields[operation.name] = operation.field
+        else:
+            super()._change_state(operation, app_label, state)
 
     def database_forwards(self, *args: Any) -> None:
         """Do nothing, because labels are not stored in the database."""

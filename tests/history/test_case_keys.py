@@ -174,7 +174,7 @@ from django.db import connection
 from django.utils import timezone
 from nerima_core.history.casekeys import CaseKey, purge_erased
 
-call_command("migrate", "history", verbosity=0)
+call_command("migrate", verbosity=0)
 cursor = connection.cursor()
 cursor.execute("CREATE ROLE ward_server; GRANT SELECT, UPDATE ON history_casekey TO ward_server")
 erased, kept = CaseKey.objects.create(), CaseKey.objects.create()

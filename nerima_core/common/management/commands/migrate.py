@@ -9,13 +9,14 @@ from contextlib import AbstractContextManager
 from pathlib import Path
 from typing import Any
 
+from django.apps import apps
 from django.core.management.commands import migrate
 from django.db import connections
 from django.db.backends.base.base import BaseDatabaseWrapper
 from django.db.migrations import Migration
-from django.db.models.signals import pre_migrate
+from django.db.models.signals import post_migrate, pre_migrate
 
-from nerima_core.common.initial_schema import create_initial_schema
+from nerima_core.common.initial_schema import InitialSchema, create_initial_schema
 from nerima_core.common.locks import advisory_lock, file_lock
 
 _SPECIAL_RUNS = ("app_label", "fake", "fake_initial", "plan", "check_unapplied", "prune")
@@ -30,17 +31,37 @@ class Command(migrate.Command):
 
     def handle(self, *args: Any, **options: Any) -> None:
         """Wait until no other process is migrating this database, then apply the missing migrations."""
-        with _migration_lock(connections[options["database"]]):
-            if not any(options[name] for name in _SPECIAL_RUNS):
-                created = create_initial_schema(connections[options["database"]])
-                if created and options["verbosity"]:
-                    self.stdout.write(f"空のデータベースに表を作成しました（マイグレーション {created} 件）。")
+        database = connections[options["database"]]
+        with _migration_lock(database):
+            if not any(options[name] for name in _SPECIAL_RUNS) and (schema := create_initial_schema(database)):
+                if options["verbosity"]:
+                    count = len(schema.applied)
+                    self.stdout.write(f"空のデータベースに表を作成しました（マイグレーション {count} 件）。")
+                if not options["run_syncdb"]:
+                    # Django would first replay every migration in memory, only to find that none is missing.
+                    self._send_post_migrate(schema, options)
+                    return
             self._progress: Callable[[str], None] | None = options.get("progress")
             pre_migrate.connect(self._note_plan)
             try:
                 super().handle(*args, **options)
             finally:
                 pre_migrate.disconnect(self._note_plan)
+
+    def _send_post_migrate(self, schema: InitialSchema, options: dict[str, Any]) -> None:
+        """Send `post_migrate` for each app with models, with the arguments that Django documents for it."""
+        for config in apps.get_app_configs():
+            if config.models_module is not None:
+                post_migrate.send(
+                    sender=config,
+                    app_config=config,
+                    verbosity=options["verbosity"],
+                    interactive=options["interactive"],
+                    stdout=self.stdout,
+                    using=options["database"],
+                    plan=[(migration, False) for migration in schema.applied],
+                    apps=schema.apps,
+                )
 
     def _note_plan(self, plan: list[tuple[Migration, bool]], **kwargs: object) -> None:
         self._plan = [migration for migration, _ in plan]

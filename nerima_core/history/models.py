@@ -8,7 +8,7 @@ from django.db import models, transaction
 from simple_history.manager import HistoricalQuerySet, HistoryManager
 from simple_history.models import HistoricalRecords
 
-from nerima_core.history import actions, no_op_saves
+from nerima_core.history import actions, constraint_validation, no_op_saves
 from nerima_core.history.casekeys import CaseKey
 from nerima_core.history.encrypted_texts import KeyedTextField
 from nerima_core.history.errors import NothingIsDeleted, TrailIsAppendOnly, WriteWithoutActor
@@ -157,6 +157,10 @@ class TrackedWrites(models.Model):
         keys = [field for field in self._meta.concrete_fields if isinstance(field, models.ForeignKey)]
         at_hand = {key.name for key in keys if key.is_cached(self) and getattr(self, key.attname) is not None}
         super().clean_fields({*(exclude or ()), *at_hand})
+
+    def validate_constraints(self, exclude: Collection[str] | None = None) -> None:
+        """Validate the constraints as Django does, with smaller queries."""
+        constraint_validation.validate_constraints(self, exclude or ())
 
     def save_as(self, actor: Actor, *, action: str, reason: str = "") -> Self:
         """Save the row and its history row as `actor`, for the registered action code `action`, and return the row.

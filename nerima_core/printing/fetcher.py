@@ -3,6 +3,7 @@
 An image has the URL `attachment:<digest>`, which is not a path and which users cannot enter.
 """
 
+import ssl
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
@@ -18,7 +19,9 @@ class StaticOnly(URLFetcher):
     """
 
     def __init__(self, root: Path, *, pictures: Mapping[str, bytes] | None = None) -> None:
-        super().__init__(allowed_protocols={"data", "file"}, allow_redirects=False)
+        # HTTPS is never used, and the default context would read all the system's certificates for each PDF.
+        trusts_nobody = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        super().__init__(allowed_protocols={"data", "file"}, allow_redirects=False, ssl_context=trusts_nobody)
         self.root = root.resolve()
         self.pictures = pictures or {}
         self.refused: list[str] = []

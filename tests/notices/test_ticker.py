@@ -1,5 +1,7 @@
 """The running worker indexes a change without a page or a chore asking for it."""
 
+import threading
+
 import pytest
 from django.core.management import call_command
 from django_tasks_db.management.commands.db_worker import Worker
@@ -16,6 +18,8 @@ def test_a_change_reaches_the_global_history_while_a_long_job_runs(monkeypatch):
     def long_job(worker):
         DepartmentFactory(name="新しい課")
         eventually(indexed.exists)
+        # A job may fork, and its child would wait for ever for a lock that the ticker held at that moment.
+        assert [thread for thread in threading.enumerate() if "_tick" in thread.name] == []
 
     indexed = IndexedChange.objects.filter(subject__contains="新しい課")
     assert ticker.INTERVAL <= 30

@@ -1,4 +1,9 @@
-"""別のプロセス: a stranger's file is read in a process of its own, which can be ended and cannot take all memory."""
+"""別のプロセス: a stranger's file is read in a process of its own, which can be ended and cannot take all memory.
+
+The process is forked, so it inherits every lock that another thread holds at that moment. The only other threads of a
+server or a worker that calls this are those of PostgreSQL's connections and of the render pool. So the work must use
+neither, and no thread that runs the application's code may be added to such a process (see `db_worker`).
+"""
 
 import multiprocessing
 import os

@@ -40,6 +40,12 @@ def running() -> Iterator[None]:
         thread.join(_STOP_TIMEOUT)
 
 
+def run_alone() -> None:
+    """Run the registered work periodically, as all that this process does, until it is terminated."""
+    with running():
+        Event().wait()
+
+
 def _tick(over: Event, migrations: int) -> None:
     has_failed = False
     while not over.wait(INTERVAL):

@@ -50,11 +50,9 @@ class Command(db_worker.Command):
         with _on_these_tables(), ExitStack() as running:
             if serves_all and not (options["batch"] or options["max_tasks"] or options["reload"]):
                 for name in queues.RESERVED:
-                    keeper = Supervisor(partial(self._serve_reserved, name, options))
-                    keeper.start()
-                    running.callback(keeper.stop)
+                    _start_beside(running, partial(self._serve_reserved, name, options))
             elif options["queue_name"] == "*" and not options["batch"]:
-                running.enter_context(ticker.running())
+                _start_beside(running, ticker.run_alone)  # not a thread here, where jobs fork
             signal.signal(signal.SIGTERM, shutdown.stop)  # until the library's worker listens itself
             running.enter_context(signs().of_worker())
             _despite_locks(partial(_prepare, is_batch=options["batch"]))
@@ -70,6 +68,13 @@ class Command(db_worker.Command):
     def _serve(self, options: dict[str, object]) -> None:
         jobs.note_interrupted()  # also a job whose end a lock kept from being stored
         super().handle(**options)
+
+
+def _start_beside(running: ExitStack, work: Callable[[], object]) -> None:
+    """Run `work` in a supervised process until `running` is closed."""
+    keeper = Supervisor(work)
+    keeper.start()
+    running.callback(keeper.stop)
 
 
 def _prepare(*, is_batch: bool) -> None:

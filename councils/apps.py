@@ -16,7 +16,6 @@ class CouncilsConfig(AppConfig):
         from councils.agenda.mentions import register_mentions
         from councils.agenda.sheets import AGENDA_SHEET
         from councils.amendments.sheets import AMENDMENT_SHEET
-        from councils.demo.demo import load_council
         from councils.keeping import register_purposes
         from councils.letters.paper_kind import CouncilLetters
         from councils.letters.sheets import register_letters
@@ -46,7 +45,7 @@ class CouncilsConfig(AppConfig):
         from nerima_core.printing import sheets
         from nerima_core.search import documents
         from oversight.assessments.standing import REVIEW_MEETINGS
-        from registry.records.demo.demo import register_part
+        from registry.records.demo.parts import register_part
         from registry.records.planning.deadlines import SCHEDULES
         from registry.records.proposals import mentions
         from registry.records.proposals.services.routes import ASKED_MEETINGS
@@ -70,7 +69,7 @@ class CouncilsConfig(AppConfig):
         register_members()
         mentions.MENTIONS.append(expected_meeting_html)
         register_mentions()
-        register_part(load_council)
+        register_part("councils.demo.demo.load_council")
         ASKED_MEETINGS.append(is_asked_under_the_act)
         SCHEDULES.append(planned_meetings)
         REVIEW_MEETINGS.extend([review_meetings, review_deadline])

@@ -15,8 +15,6 @@ class DisclosuresConfig(AppConfig):
         from disclosures.cases.sheets.request_form import REQUEST_FORM_SHEET
         from disclosures.deadlines.services.deadlines import recount_all, recount_rolling
         from disclosures.decisions.services.department_answers import DRAFTING
-        from disclosures.demo.demo import load_terms
-        from disclosures.demo.demo_requests import load_requests
         from disclosures.disposing import register_requests
         from disclosures.execution.sheets import register_cost_sheets
         from disclosures.kinds import ACT_BEGINS, RequestKind, kinds_on
@@ -37,7 +35,7 @@ class DisclosuresConfig(AppConfig):
         from nerima_core.organization import features
         from nerima_core.printing import sheets
         from nerima_core.search import documents
-        from registry.records.demo.demo import register_part
+        from registry.records.demo.parts import register_part
 
         features.OF_THE_ORDINANCE.update(f"kind={kind}" for kind in RequestKind if kind not in kinds_on(ACT_BEGINS))
         actions.register(DRAFTING, "照会への回答の一時保存")
@@ -46,8 +44,8 @@ class DisclosuresConfig(AppConfig):
         rows_written.connect(recount_all, sender=TermPolicy)
         rows_written.connect(recount_rolling, sender=ClosedDay)
         post_migrate.connect(after_migrate, sender=self)
-        register_part(load_terms)
-        register_part(load_requests)
+        register_part("disclosures.demo.demo.load_terms")
+        register_part("disclosures.demo.demo_requests.load_requests")
         register_guard()
         documents.register(DOCUMENTS)
         register_shares()

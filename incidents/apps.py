@@ -11,9 +11,6 @@ class IncidentsConfig(AppConfig):
     def ready(self) -> None:
         from incidents.cases.links import incidents_panel
         from incidents.cases.reopened_duties import ENDED_INCIDENTS, PUBLISHED_TABLES
-        from incidents.demo.demo import load_incidents
-        from incidents.demo.demo_publication import load_publication
-        from incidents.demo.demo_statements import load_statements
         from incidents.disposing import register_incidents
         from incidents.importing.resources import register_resource
         from incidents.keeping import register_purposes
@@ -30,10 +27,14 @@ class IncidentsConfig(AppConfig):
         from nerima_core.web.templatetags.components import RELATED_PANELS
         from registry.activities.count_columns import register_count
         from registry.file_register import ordinance_categories
-        from registry.records.demo.demo import register_part
+        from registry.records.demo.parts import register_part
 
         register_count("事故", Incident.objects.as_of, "view_incident")
-        for part in (load_incidents, load_statements, load_publication):
+        for part in (
+            "incidents.demo.demo.load_incidents",
+            "incidents.demo.demo_statements.load_statements",
+            "incidents.demo.demo_publication.load_publication",
+        ):
             register_part(part)
         ordinance_categories.register_source(
             lambda day: LeakPolicy.objects.as_of(day).filter(names_ordinance_care=False).exists()

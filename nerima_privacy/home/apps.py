@@ -10,7 +10,6 @@ class HomeConfig(AppConfig):
     verbose_name = "ホーム"
 
     def ready(self) -> None:
-        from nerima_core.dispatches.services.upgrade import register_issued
         from nerima_core.files import private, storage
         from nerima_core.files.gate import exposures
         from nerima_core.files.services import discard_old_files, remove_unclaimed
@@ -25,7 +24,7 @@ class HomeConfig(AppConfig):
         from nerima_core.web.tasks import reminders
         from nerima_privacy.home import issued_sheets, sheet_samples
         from nerima_privacy.home.layout_localization import seed_layouts_after_migrate, update_layouts_for_ward
-        from registry.records.demo.demo import register_part
+        from registry.records.demo.parts import register_part
 
         housekeeping.register(lambda now: discard_old_files(actor=SYSTEM, at=now), "保存期間が経過したファイルの削除")
         housekeeping.register(private.sweep, "一時ファイルの削除")
@@ -44,6 +43,7 @@ class HomeConfig(AppConfig):
         rows_written.connect(update_layouts_for_ward, sender=Ward)
         # The signal is sent only for applications with models.
         post_migrate.connect(seed_layouts_after_migrate, sender=apps.get_app_config("printing"))
-        register_part(lambda ward: register_issued())  # after the parts of all apps, which write papers as issued
+        # After the parts of all apps, which write papers as issued.
+        register_part("nerima_privacy.home.demo.dispatches.load_dispatches")
         issued_sheets.register()
         sheet_samples.register()

@@ -16,7 +16,6 @@ class ReportsConfig(AppConfig):
         from nerima_core.organization import reassignment
         from nerima_privacy.reports.commission_visits.evidence import finding_tables
         from nerima_privacy.reports.commission_visits.shares import OPEN_FINDINGS
-        from nerima_privacy.reports.demo import load_reports
         from nerima_privacy.reports.models import VisitedDepartment, VisitFinding
         from nerima_privacy.reports.paper_kind import AnnualReports
         from nerima_privacy.reports.provenance import load_carried_totals
@@ -25,9 +24,9 @@ class ReportsConfig(AppConfig):
         from nerima_privacy.reports.services.errata import follow_corrected_table
         from nerima_privacy.reports.sheets import register_annual_report
         from oversight.safeguards.board import tables
-        from registry.records.demo.demo import register_part
+        from registry.records.demo.parts import register_part
 
-        register_part(load_reports)
+        register_part("nerima_privacy.reports.demo.load_reports")
         register_annual_report()
         carried_totals.register_reader(load_carried_totals)
         kinds.register(AnnualReports())

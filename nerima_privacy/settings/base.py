@@ -36,7 +36,6 @@ INSTALLED_APPS = [
     "allauth.account",
     "allauth.mfa",
     "allauth.socialaccount",
-    "allauth.socialaccount.providers.openid_connect",
     "axes",
     "nerima_core.signin",
     "nerima_core.printing",
@@ -239,6 +238,9 @@ OIDC_NAME = env.text("OIDC_NAME", "庁内の認証基盤")
 OIDC_USERNAME_CLAIM = env.text("OIDC_USERNAME_CLAIM", "preferred_username")
 OIDC_DOMAINS = env.words("OIDC_DOMAINS")  # whose user@domain is the username `user`
 OIDC_CA_FILE = env.text("OIDC_CA_FILE", "")
+OIDC_APP = "allauth.socialaccount.providers.openid_connect"
+if OIDC_SERVER:  # every command would import its HTTP client, of a hundred modules
+    INSTALLED_APPS.append(OIDC_APP)
 SOCIALACCOUNT_ADAPTER = "nerima_core.signin.directory.DirectoryAdapter"
 SOCIALACCOUNT_LOGIN_ON_GET = True  # a form could not lead there: our own header forbids it
 SOCIALACCOUNT_PROVIDERS = {

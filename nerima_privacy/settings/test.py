@@ -7,9 +7,19 @@ from django.utils import timezone
 
 from nerima_privacy.settings import databases
 from nerima_privacy.settings.base import *  # noqa: F403
-from nerima_privacy.settings.base import BASE_DIR, DATABASE_URL, SQLITE_FILE, VAR_DIR
+from nerima_privacy.settings.base import (
+    BASE_DIR,
+    DATABASE_URL,
+    INSTALLED_APPS,
+    OIDC_APP,
+    OIDC_SERVER,
+    SQLITE_FILE,
+    VAR_DIR,
+)
 
 DEBUG = False
+if not OIDC_SERVER:  # tests name their directory later
+    INSTALLED_APPS = [*INSTALLED_APPS, OIDC_APP]
 SECRET_KEY = "for tests only, never served"
 CASE_KEYS = ["dGVzdHMgb25seSwgbmV2ZXIgc2VydmVkLCAzMiBieXQ="]  # 「tests only, never served, 32 byt」
 ALLOWED_HOSTS = ["127.0.0.1", "localhost", "testserver"]

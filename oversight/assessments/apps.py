@@ -12,7 +12,6 @@ class AssessmentsConfig(AppConfig):
         from nerima_core.files.gate import exposures
         from nerima_core.organization import reassignment
         from nerima_core.search import documents
-        from oversight.assessments.demo import load_assessments
         from oversight.assessments.keeping import PURPOSE
         from oversight.assessments.models import AssessedWork, WorkDepartment
         from oversight.assessments.search import DOCUMENTS
@@ -21,10 +20,10 @@ class AssessmentsConfig(AppConfig):
         from oversight.assessments.uploads import published_uploads
         from registry.activities.count_columns import register_count
         from registry.filing.procedure import undo_effects
-        from registry.records.demo.demo import register_part
+        from registry.records.demo.parts import register_part
 
         register_count("保護評価の事務", AssessedWork.objects.as_of, "view_assessedwork")
-        register_part(load_assessments)
+        register_part("oversight.assessments.demo.load_assessments")
         purposes.register(PURPOSE)
         exposures.register(published_uploads)
         documents.register(DOCUMENTS)

@@ -17,7 +17,6 @@ class AuditsConfig(AppConfig):
         from nerima_core.notices.workers import ticker
         from nerima_core.printing import sheets
         from nerima_core.search import documents
-        from oversight.audits.demo import load_audits
         from oversight.audits.disposing import AUDITS
         from oversight.audits.keeping import register_purposes
         from oversight.audits.paper_kind import AuditPapers
@@ -30,9 +29,9 @@ class AuditsConfig(AppConfig):
         from oversight.audits.trail.indexing import complete
         from oversight.audits.upgrading import after_migrate
         from registry.disposal import kinds as disposal_kinds
-        from registry.records.demo.demo import register_part
+        from registry.records.demo.parts import register_part
 
-        register_part(load_audits)
+        register_part("oversight.audits.demo.load_audits")
         housekeeping.register(lambda now: complete(), "変更履歴の索引の更新")
         hourly.register(lambda now: complete(), "変更履歴の索引の更新")
         ticker.register(index_one_batch)

@@ -14,7 +14,6 @@ class DisposalConfig(AppConfig):
         from nerima_core.organization import reassignment
         from nerima_core.printing import sheets
         from registry.disposal import kinds
-        from registry.disposal.demo import load_retention
         from registry.disposal.models import Disposal, DisposalItem
         from registry.disposal.proposal_status import disposal_of
         from registry.disposal.proposals import PROPOSALS
@@ -22,10 +21,10 @@ class DisposalConfig(AppConfig):
         from registry.disposal.services.jobs import KIND, finish_abandoned, work
         from registry.disposal.shares import DOCUMENTS, LISTS
         from registry.disposal.sheets import SHEET
-        from registry.records.demo.demo import register_part
+        from registry.records.demo.parts import register_part
         from registry.records.proposals import mentions
 
-        register_part(load_retention)
+        register_part("registry.disposal.demo.load_retention")
         kinds.register(PROPOSALS)
         mentions.MENTIONS.append(disposal_of)
         reassignment.register(Disposal, LISTS)

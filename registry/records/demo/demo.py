@@ -4,12 +4,13 @@ Nothing is written past the permission table: the trail of a demo ward looks lik
 """
 
 import uuid
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
 from django.db import transaction
+from django.utils.module_loading import import_string
 
 from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import SYSTEM, request_id
@@ -25,6 +26,7 @@ from registry.records.contracts.services import partners
 from registry.records.demo.demo_papers import PaperLoader
 from registry.records.demo.demo_records import load_records
 from registry.records.demo.demo_surveys import load_survey
+from registry.records.demo.parts import PARTS
 from registry.records.models import Criterion, Partner, Proposal, RecordVersion
 from registry.records.proposals.services import criteria, documents, drafting, settling, steps
 from registry.records.register.services import amending
@@ -42,19 +44,10 @@ class DemoWard:
     proposals: Mapping[str, Proposal]
 
 
-# What the apps above add to a demo ward (`register_part`).
-_PARTS: list[Callable[[DemoWard], None]] = []
-
-
 class DatabaseFilled(DomainError):
     """空でないデータベース: sample data never mixes with what somebody entered."""
 
     default_message = "データベースが空ではないため、見本データは取り込みません。空のデータベースで実行してください。"
-
-
-def register_part(load: Callable[[DemoWard], None]) -> None:
-    """An app above adds what it holds of a demo ward, inside the same transaction."""
-    _PARTS.append(load)
 
 
 def database_is_empty() -> bool:
@@ -85,8 +78,8 @@ def load_ward(ward: str) -> None:
             load_sample_files(samples, businesses)
             load_records(samples, businesses)
             load_survey(samples, departments)
-        for load in _PARTS:
-            load(DemoWard(ward, data, departments, loaded))
+        for path in PARTS:
+            import_string(path)(DemoWard(ward, data, departments, loaded))
 
 
 @dataclass(frozen=True)

@@ -19,6 +19,7 @@ ASKS_THE_DATABASE = {"django_db_setup", "live_server"}  # `db` and every fixture
 # No fixture shows these two needs, so they are read from what the test's file imports.
 PROCESS_MODULES = {"subprocess", "multiprocessing", "tests.elsewhere"}
 PDF_MODULES = {"pikepdf", "tests.printing.papers", "tests.files.redaction_engine.pages"}
+SLOW_MODULE_MARK = re.compile(r"^pytestmark = (\[[^]]*)?pytest\.mark\.(django_db|slow|sweep)\b", re.MULTILINE)
 # A single test of these takes minutes. Started late, it would keep one worker busy while the others wait.
 LONGEST = (
     "tests/upgrade/test_upgrade",
@@ -49,12 +50,22 @@ def _imports_of(path: Path) -> set[str]:
     return set(re.findall(r"^ *(?:from|import) ([\w.]+)", path.read_text(), re.MULTILINE))
 
 
+def _imports_something_slow(path: Path) -> bool:
+    return not _imports_of(path).isdisjoint(PROCESS_MODULES | PDF_MODULES)
+
+
+def is_wholly_slow(path: Path) -> bool:
+    """Return whether the source of a test file shows that none of its tests is quick."""
+    source = path.read_text()
+    return "mark.quick" not in source and bool(SLOW_MODULE_MARK.search(source) or _imports_something_slow(path))
+
+
 def _is_slow(item: pytest.Item) -> bool:
     return (
         asks_the_database(item)
         or "playwright" in item.fixturenames
         or "hypothesis" in marks_of(item)
-        or not _imports_of(item.path).isdisjoint(PROCESS_MODULES | PDF_MODULES)
+        or _imports_something_slow(item.path)
     )
 
 
@@ -106,6 +117,14 @@ def pytest_cmdline_main(config: pytest.Config) -> None:
         config.option.verbose = -2  # else pytest lists every test
 
 
+def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
+    """Keep the quick tier from importing the files that have no test for it."""
+    is_quick_run = config.getoption("tier") == [QUICK] and not config.getoption("tiers")
+    if is_quick_run and collection_path.match("test_*.py") and is_wholly_slow(collection_path):
+        return True
+    return None  # False would override pytest's own reasons
+
+
 @pytest.hookimpl(wrapper=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]):
     """Leave out, rather than skip, what belongs to another tier or cannot show anything on this engine."""
@@ -122,20 +141,11 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     if left_out:
         config.hook.pytest_deselected(items=left_out)
     items[:] = sorted(kept, key=_starting_rank)
-    if tiers == [QUICK]:
-        _note_the_rest(config, left_out)
 
 
 def _starting_rank(item: pytest.Item) -> int:
     """All tests of a file have one rank, so those that share rows stay together."""
     return next((rank for rank, prefix in enumerate(LONGEST) if item.nodeid.startswith(prefix)), len(LONGEST))
-
-
-def _note_the_rest(config: pytest.Config, left_out: list[pytest.Item]) -> None:
-    """Through the cache, because with several processes the one that reports has collected nothing."""
-    in_slow = sum(any(tier_of(item, engine) == SLOW for engine in ENGINES) for item in left_out)
-    if getattr(config, "workerinput", {}).get("workerid", "gw0") == "gw0":
-        config.cache.set("tiers/left-out", [in_slow, len(left_out) - in_slow])
 
 
 @pytest.hookimpl(wrapper=True)
@@ -154,8 +164,7 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter, config: p
         terminalreporter.write_line(
             "--write は何も書き換えません。区分は tests/tiers.py の規則とマーカーで決まります。"
         )
-    if config.getoption("tier") == [QUICK] and (counts := config.cache.get("tiers/left-out", None)):
+    if config.getoption("tier") == [QUICK]:
         terminalreporter.write_line(
-            f"省いたテスト: {sum(counts)} 件。{counts[0]} 件は bin/test --slow で、"
-            f"総点検の {counts[1]} 件は bin/test --all で実行します。"
+            "省いたテストは bin/test --slow で、総点検は bin/test --all で実行します（件数は bin/test --tiers）。"
         )

@@ -22,11 +22,12 @@ GUARDS = (
     "public/test_nothing_secret.py",
     "search/test_every_text.py",
 )
+# These tests judge what the run has collected, and only the slow tier collects everything.
+IN_BOTH_TIERS = pytest.mark.parametrize("tier", [pytest.param(QUICK, marks=pytest.mark.quick), SLOW])
 
 
-@pytest.mark.quick
-def test_the_two_tiers_and_the_sweeps_are_the_whole_collection(request):
-    """Of what this run has collected, which under `bin/test` is everything."""
+@IN_BOTH_TIERS
+def test_the_two_tiers_and_the_sweeps_are_the_whole_collection(request, tier):
     lost = []
     for item in request.config.stash[tiers.COLLECTED]:
         marks, runs = marks_of(item), {engine: tier_of(item, engine) for engine in ENGINES}
@@ -37,17 +38,17 @@ def test_the_two_tiers_and_the_sweeps_are_the_whole_collection(request):
     assert lost == []
 
 
-@pytest.mark.quick
-def test_ci_runs_every_test_that_guards_access_and_secrets(request):
+@IN_BOTH_TIERS
+def test_ci_runs_every_test_that_guards_access_and_secrets(request, tier):
     guards = {settings.BASE_DIR / "tests" / name for name in GUARDS}
     assert [path for path in guards if not path.exists()] == []
     items = [item for item in request.config.stash[tiers.COLLECTED] if item.path in guards]
     assert [item.nodeid for item in items if tier_of(item, SQLITE) not in {QUICK, SLOW}] == []
 
 
-@pytest.mark.quick
-def test_every_app_has_quick_tests_on_the_database(request):
-    """An app is judged when all its files were collected, as they are under `bin/test`."""
+@IN_BOTH_TIERS
+def test_every_app_has_quick_tests_on_the_database(request, tier):
+    """An app is judged when all its files were collected, as they are under `bin/test --slow`."""
     files = {item.path for item in request.config.stash[tiers.COLLECTED]}
     quick_files = {
         item.path
@@ -58,6 +59,11 @@ def test_every_app_has_quick_tests_on_the_database(request):
         own_files = set((settings.BASE_DIR / "tests" / app).rglob("test_*.py"))
         if own_files and own_files <= files:
             assert own_files & quick_files, app
+
+
+def test_no_file_that_the_quick_tier_passes_over_has_a_quick_test(request):
+    quick_files = {item.path for item in request.config.stash[tiers.COLLECTED] if tier_of(item, SQLITE) == QUICK}
+    assert [path for path in quick_files if tiers.is_wholly_slow(path)] == []
 
 
 def test_the_longest_tests_exist():
@@ -203,6 +209,7 @@ EXAMPLES = {
         @pytest.mark.sweep
         def test_everything(): pass
     """,
+    "test_rows.py": "import pytest\npytestmark = [pytest.mark.django_db]\ndef test_rows(): pass",
     "test_pdf.py": "def test_pdf():\n    from pikepdf import Pdf",
     "upgrade/test_upgrade.py": "import subprocess\ndef test_restore(): pass",
 }
@@ -233,13 +240,15 @@ def passed(output):
 def test_the_tier_follows_from_needs_and_markers_and_the_longest_test_starts_first(run_examples):
     output = run_examples("--tier=quick")
     assert passed(output) == ["core", "function"]
-    assert "6 件は bin/test --slow で、総点検の 1 件" in output
-    assert passed(run_examples("--tier=slow")) == ["restore", "exception", "database", "browser", "examples", "pdf"]
+    assert "省いたテストは bin/test --slow で" in output
+    assert "7 items / 5 deselected" in output  # the files without a quick test were not even imported
+    slow = passed(run_examples("--tier=slow"))
+    assert slow == ["restore", "exception", "database", "browser", "examples", "pdf", "rows"]
 
 
 def test_the_report_counts_each_tier_and_runs_nothing(run_examples, calls):
     assert calls("--tiers", "--write") == [["python", "-m", "pytest", "--tiers", "--write"]]
     output = run_examples("--tiers", "--write", "-rA", "-p", "xdist.plugin", "-n", "2")
-    assert "sqlite: quick 2 件、slow 6 件、sweep 1 件" in output
+    assert "sqlite: quick 2 件、slow 7 件、sweep 1 件" in output
     assert "何も書き換えません" in output
     assert "PASSED" not in output

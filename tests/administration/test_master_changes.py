@@ -149,7 +149,8 @@ class TestOnTheDemoWard:
     }
 
     @pytest.fixture(scope="class")
-    def _ward(self, django_db_setup, django_db_blocker):
+    @classmethod
+    def _ward(cls, django_db_setup, django_db_blocker):
         with standing_ward("nerima", django_db_blocker):
             yield
 

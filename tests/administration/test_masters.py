@@ -189,7 +189,8 @@ def test_a_term_policy_is_held_to_the_act(office):
 @pytest.mark.sweep
 class TestOnTheDemoWard:
     @pytest.fixture(scope="class")
-    def _ward(self, django_db_setup, django_db_blocker):
+    @classmethod
+    def _ward(cls, django_db_setup, django_db_blocker):
         with standing_ward("nerima", django_db_blocker):
             yield
 

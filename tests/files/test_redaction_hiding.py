@@ -30,8 +30,6 @@ from tests.files.hiding import (
 from tests.files.test_redaction import WORDS, changed, pdf, run, written
 from tests.files.test_unused_objects import kinds
 
-pytestmark = pytest.mark.filterwarnings("ignore:This document has")  # fields that no AcroForm lists
-
 TEXT = {Hidden.UNDER_FILL, Hidden.UNDER_IMAGE, Hidden.UNDER_ANNOTATION, Hidden.UNSEEN, Hidden.OUTSIDE}
 DRAWING, IMAGE = {Hidden.DRAWING}, {Hidden.IMAGE}
 _dice = random.Random(1)

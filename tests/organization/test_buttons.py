@@ -31,7 +31,8 @@ def _ward(django_db_setup, django_db_blocker):
 def rows_of(model):
     """One row for each state and department, loaded with its parents as a page has them."""
     names = {field.name for field in model._meta.concrete_fields if field.is_relation}
-    rows = model.objects.select_related(*names & {"proposal", "meeting", "incident", "case"})
+    parents = names & {"proposal", "meeting", "incident", "case"}
+    rows = model.objects.select_related(*parents) if parents else model.objects.all()
     found = {}
     for row in rows.order_by("-pk")[:60]:
         owner = getattr(row, "proposal", None) or row

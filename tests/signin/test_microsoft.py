@@ -70,7 +70,7 @@ def come(provider, client):
     def sign_in(*, info=None, back=None, token=None, **claims):
         client.logout()
         claims = {"iss": provider.issuer, "aud": "ward", "exp": time() + 60, "sub": "one"} | claims
-        tokens = {"access_token": "opaque", "id_token": jwt.encode(claims, "k" * 32)}
+        tokens = {"access_token": "opaque", "id_token": jwt.encode(claims, jwt.Key.load("k" * 32, "HS256"))}
         provider.responses |= {"/token": token or (200, tokens), "/userinfo": (200, info or {"sub": "one"})}
         there = client.get(reverse("openid_connect_login", args=["directory"])).headers["Location"]
         (state,) = parse_qs(urlsplit(there).query)["state"]

@@ -6,6 +6,7 @@ import re
 import sqlite3
 import subprocess
 import sys
+from contextlib import closing
 from pathlib import Path
 
 import pytest
@@ -58,7 +59,7 @@ def test_each_release_is_restored_once_on_each_engine():
 
 def tables_of_file(path):
     """How every table, index and trigger is defined."""
-    with sqlite3.connect(path) as database:
+    with closing(sqlite3.connect(path)) as database:
         rows = database.execute("SELECT type, name, sql FROM sqlite_master WHERE sql IS NOT NULL")
         return sorted((kind, name, definitions(sql) if kind == "table" else sql) for kind, name, sql in rows)
 
@@ -221,7 +222,7 @@ def check_papers(place, database):
     now, then = (json.loads(re.sub("(?<!事務処理ミス)番号種別内容原因所管", "", text)) for text in texts)
     then = {paper: text for paper, text in then.items() if not paper.startswith("request-form")}  # of open requests
     assert {paper: now[paper] for paper in then} == with_draft_mark(then)
-    with sqlite3.connect(database) as ward:
+    with closing(sqlite3.connect(database)) as ward:
         labels = dict(ward.execute("SELECT code, form_label FROM printing_sheetlayout WHERE valid_to IS NULL"))
         items = [text for (text,) in ward.execute("SELECT text FROM audits_audititem WHERE valid_to IS NULL")]
     assert "法第71条" in "".join(items)

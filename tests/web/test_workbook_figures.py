@@ -64,7 +64,8 @@ def test_a_blank_table_keeps_what_is_typed_as_text_except_a_count(client):
 @pytest.mark.django_db
 class TestOnTheDemoWard:
     @pytest.fixture(scope="class")
-    def _ward(self, django_db_setup, django_db_blocker):
+    @classmethod
+    def _ward(cls, django_db_setup, django_db_blocker):
         with standing_ward("nerima", django_db_blocker):
             yield
 

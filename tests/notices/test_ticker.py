@@ -1,5 +1,7 @@
 """The running worker indexes a change without a page or a chore asking for it."""
 
+import os
+import signal
 import threading
 
 import pytest
@@ -25,6 +27,8 @@ def test_a_change_reaches_the_global_history_while_a_long_job_runs(monkeypatch):
     assert ticker.INTERVAL <= 30
     monkeypatch.setattr(ticker, "INTERVAL", 0.05)
     monkeypatch.setattr(Worker, "run", long_job)
-    monkeypatch.setattr("signal.signal", lambda number, handler: None)  # the handlers stay pytest's
+    # This process keeps pytest's handlers. The forked supervisor needs its own, to stop the ticker's process.
+    pytests, install = os.getpid(), signal.signal
+    monkeypatch.setattr(signal, "signal", lambda *handling: os.getpid() == pytests or install(*handling))
     call_command("db_worker", max_tasks=1, reload=False)
     assert indexed.exists()

@@ -3,6 +3,7 @@
 from typing import Any
 
 from django.db.backends.postgresql import base
+from psycopg import Connection
 
 from nerima_core.history.databases.commit_hooks import LinkingWrapper
 from nerima_core.history.databases.postgresql.cursors import PreparingCursor
@@ -13,8 +14,8 @@ _MOST_PREPARED = 300  # for each connection; psycopg's 100 are fewer than the da
 class DatabaseWrapper(LinkingWrapper, base.DatabaseWrapper):
     """Django's PostgreSQL wrapper, extended to sign new history rows before each commit."""
 
-    def get_new_connection(self, conn_params: dict[str, Any]) -> Any:
-        connection = super().get_new_connection(conn_params)
+    def get_new_connection(self, conn_params: dict[str, Any]) -> Connection[Any]:
+        connection: Connection[Any] = super().get_new_connection(conn_params)
         connection.prepared_max = _MOST_PREPARED
         connection.cursor_factory = PreparingCursor
         connection.server_cursor_factory = base.ServerSideCursor  # a named cursor is never prepared

@@ -16,9 +16,11 @@ from nerima_privacy.bench import rows
 from nerima_privacy.bench.timing import statements
 from nerima_privacy.home.inbox import inbox_of
 from registry.activities.consistency.queries import of_user
+from registry.activities.services import create_activity
 from registry.records.proposals.services import drafting
 from tests.ending import end_transaction
 from tests.organization.factories import UserFactory, person
+from tests.registry.factories import VALUES
 from tests.wards import standing_ward
 
 pytestmark = pytest.mark.django_db
@@ -78,6 +80,7 @@ def test_everybody_gets_the_same_home_after_the_others_as_alone(ward):
     assign(also_of_the_office, ward.office.assignments.get().department, Role.OFFICE, actor=SYSTEM)
     HandOver(before=head, after=successor, on=timezone.localdate()).save_as(SYSTEM, action="edit_organization")
     drafting.create_proposal(title="課長の案件", department=department, actor=head)
+    create_activity(department=department, values=VALUES, actor=head)
     drafting.create_proposal(title="兼務先の案件", department=elsewhere, actor=in_two_departments)
     holders = [ward.clerk, head, ward.office]
     people = [*holders, *map(deputy_of, holders), in_two_departments, also_of_the_office, successor]

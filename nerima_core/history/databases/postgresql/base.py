@@ -18,7 +18,8 @@ class DatabaseWrapper(LinkingWrapper, base.DatabaseWrapper):
         connection: Connection[Any] = super().get_new_connection(conn_params)
         connection.prepared_max = _MOST_PREPARED
         connection.cursor_factory = PreparingCursor
-        connection.server_cursor_factory = base.ServerSideCursor  # a named cursor is never prepared
+        # A named cursor is never prepared, so it gets its values in the text.
+        connection.server_cursor_factory = base.ServerSideCursor  # type: ignore[assignment]  # its stub lacks a base
         return connection
 
     @property

@@ -20,4 +20,4 @@ class PreparingCursor(Cursor[Any]):
             with ClientCursor(self.connection) as cursor:
                 statement = cursor.mogrify(query, params)
             return super().execute(statement, **options)
-        return super().execute(query, params, **options)
+        return super().execute(query, params, **options)  # type: ignore[arg-type]  # Django sends no t-string

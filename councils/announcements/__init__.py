@@ -1,4 +1,4 @@
 """A meeting's announcement (開催案内) on the public site.
 
-`contents` builds what residents read, and `services` publishes, withdraws and updates it.
+Start at `contents.py`, which builds what residents read. `services.py` publishes, withdraws and updates it.
 """

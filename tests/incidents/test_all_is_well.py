@@ -105,7 +105,7 @@ def test_an_attack_that_took_nothing_is_entered_where_the_news_is_read(officer):
     clerk.page = clerk.open(reverse("send_new_facts", args=[incident.pk]))
     clerk.click("新しい事実を報告", found_on=str(TODAY), text="ログの解析で、持出しがないと分かった。")
     desk = DeskUser(officer).visit(incident).click("内容を確認した", leakage="no", recovery="not_applicable")
-    assert desk.present_step != "追加の報告の確認"
+    assert desk.visit(incident).present_step != "追加の報告の確認"
     incident.refresh_from_db()
     final = drafted(incident, FINAL, "act", TODAY)
     said, cautions = texts(final), "".join(cautions_of(final))

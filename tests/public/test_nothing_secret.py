@@ -14,6 +14,8 @@ from django.urls import resolve, reverse
 from django.utils import timezone
 
 from councils.letters.services.publication import withhold_opinion
+from councils.agenda.services.agenda import add_item
+from councils.announcements.services import announce_meeting
 from councils.minutes.services.minutes import edit_minutes
 from councils.minutes.services.minutes_corrections import correct_minutes
 from councils.minutes.services.utterances import add_utterance
@@ -51,7 +53,7 @@ from tests.assessments import factories as works
 from tests.client import Client
 from tests.councils import letters as council_letters
 from tests.councils.factories import TermFactory, meeting_of
-from tests.councils.sittings import sitting
+from tests.councils.sittings import sitting, told
 from tests.ending import end_transaction
 from tests.files.conftest import pdf
 from tests.organization.factories import DepartmentFactory, DivisionFactory, OrganFactory, person
@@ -95,6 +97,7 @@ class Scene:
         self._activities()
         self._files()
         self._councils()
+        self._announcement()
         self._opinions()
         self._incidents()
         self._reports()
@@ -191,6 +194,15 @@ class Scene:
         add_utterance(draft, speaker=self.marks.hidden(), text=self.marks.hidden(), actor=SYSTEM)
         self._minutes(term, status="settled")
         self._minutes(term, status="draft")
+
+    def _announcement(self):
+        held_on = self.today + timedelta(days=20)
+        meeting = meeting_of(TermFactory(), held_on, place=self.marks.shown(), source_note=self.marks.hidden())
+        block = told(meeting, self.marks.shown()).block
+        add_item(block, title=self.marks.hidden(), is_public=False, closed_ground=self.marks.hidden(), actor=SYSTEM)
+        announce_meeting(meeting, on=self.today, reason=self.marks.hidden(), actor=SYSTEM)
+        told(meeting, self.marks.hidden())  # nobody has previewed it
+        self.minutes.append(meeting.token)
 
     def _incidents(self):
         criteria = PublicationPolicy(**self.marks.fill(PublicationPolicy))
@@ -312,7 +324,7 @@ def addresses(scene):
     found += [reverse("public_minutes_list"), reverse("public_request_guide")]
     found += [reverse(name, args=["disclosure"]) for name in ("public_request_form_pdf", "public_request_form_word")]
     for key in scene.minutes:
-        found += [reverse(name, args=[key]) for name in ("public_minutes", "public_minutes_pdf")]
+        found += [reverse(name, args=[key]) for name in ("public_meeting", "public_minutes", "public_minutes_pdf")]
     for key in scene.opinions:
         found += [reverse(name, args=[key]) for name in ("public_opinion", "public_opinion_pdf")]
     found.append(reverse("public_report_list"))

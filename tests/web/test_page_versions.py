@@ -51,7 +51,7 @@ EXCEPTIONS = {
         receive_complaint answer_complaint register_assessed_work record_carried_over record_matter add_visit_finding
         record_attendance import_register record_death record_return reschedule_correction reschedule_hearing
         record_application record_payment record_request_return
-        record_own_wish report_related_incident withhold_opinion""",
+        record_own_wish report_related_incident withhold_opinion check_subcontract""",
     "it edits a draft, which approve_copy approves": "accept_marks edit_original_page",
     "its form carries the digest of the one file that was shown": "approve_copy confirm_findings",
     "its form carries the digest of the documents that were listed": "confirm_disposal",

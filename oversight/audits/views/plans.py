@@ -71,10 +71,15 @@ class AuditListView(ListView):
     create = ("plan_audit", "監査を計画")
 
     @cached_property
+    def other_audits(self) -> list[Audit]:
+        """The visible audits of all years but the current one, oldest first, without their auditors and findings."""
+        rows = self.get_queryset().prefetch_related(None).exclude(fiscal_year=fiscal_year.of(self.today))
+        return list(rows.order_by("fiscal_year", "planned_on", "pk"))
+
+    @property
     def other_years(self) -> list[int]:
         """Those with an audit in sight but the present one, the newest first."""
-        found = set(self.get_queryset().order_by().values_list("fiscal_year", flat=True).distinct())
-        return sorted(found - {fiscal_year.of(self.today)}, reverse=True)
+        return sorted({audit.fiscal_year for audit in self.other_audits}, reverse=True)
 
     @property
     def year(self) -> int:
@@ -103,14 +108,13 @@ class AuditListView(ListView):
     def page_context(self, page: ListPage) -> dict[str, Any]:
         papers = rules.permitted(AuditPaper.objects.standing().with_dispatch(), self.user, "view_auditpaper")
         may = {action for action in ("draft_audit_paper", "view_auditpaper") if rules.may(self.user, action)}
-        earlier = [year for year in self.other_years if year < min(self.year, fiscal_year.of(self.today))]
-        unfinished = self.get_queryset().filter(status=AuditStatus.PLANNED, fiscal_year__in=earlier)
+        earlier = [row for row in self.other_audits if row.fiscal_year < min(self.year, fiscal_year.of(self.today))]
         return {
             "year": self.year,
             "label": self.label,
             "papers": papers.filter(fiscal_year=self.year),
             "may": may,
-            "unfinished": unfinished.prefetch_related(None).order_by("fiscal_year", "planned_on", "pk"),
+            "unfinished": [audit for audit in earlier if audit.status == AuditStatus.PLANNED],
         }
 
 

@@ -1,11 +1,11 @@
 """Finds inconsistencies between a meeting's results, attendance and minutes."""
 
 from functools import cache
-from typing import Any
+from typing import Any, cast
 
 from councils.meetings.quorum import counts_since, members_present, quorum_shown
 from councils.models import AgendaItem, Meeting, MeetingStatus, Minutes, MinutesStatus, Outcome
-from councils.models.votes import NO_DECISION
+from councils.models.votes import NO_DECISION, Vote
 
 
 def discrepancies(meeting: Meeting) -> list[str]:
@@ -37,7 +37,7 @@ def _miscounted(meeting: Meeting) -> list[AgendaItem]:
     outcomes = Outcome.objects.filter(item__meeting=meeting, is_undone=False, vote__present__isnull=False)
     found = []
     for outcome in outcomes.exclude(vote__in_favour=None, vote__against=None).select_related("item", "vote"):
-        vote = outcome.vote
+        vote = cast(Vote, outcome.vote)  # the filter requires one
         counts = {members_present(meeting, vote.taken_at)} if vote.taken_at else counts_since(meeting, None)
         if (vote.in_favour or 0) + (vote.against or 0) > max(counts) or vote.misses_unanimity(min(counts)):
             found.append(outcome.item)

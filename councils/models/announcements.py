@@ -1,6 +1,6 @@
 """The model for a meeting's announcement (開催案内) on the public site."""
 
-from typing import Self
+from typing import ClassVar, Self
 
 from django.db import models
 
@@ -25,7 +25,7 @@ class Announcement(TrackedModel):
     body_name = models.CharField("審議体の名称", max_length=200)
     checked_texts = models.JSONField("確認した場所と議題", default=list, blank=True)
 
-    objects = AnnouncementQuerySet.as_manager()
+    objects: ClassVar = AnnouncementQuerySet.as_manager()
 
     class Meta:
         verbose_name = "開催案内"

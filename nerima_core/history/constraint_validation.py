@@ -4,7 +4,7 @@ Django builds a query for every condition, and annotates it with all the row's f
 constraints, that took most of the time of a write.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from functools import cache
 
 from django.core.exceptions import NON_FIELD_ERRORS, ValidationError
@@ -20,7 +20,7 @@ def validate_constraints(row: models.Model, exclude: Collection[str]) -> None:
         try:
             constraint.validate(model, row, exclude={*exclude, *unread}, using=using)
         except ValidationError as error:
-            fields = getattr(constraint, "fields", ())
+            fields: Sequence[str] = getattr(constraint, "fields", ())
             is_of_one_field = error.code == "unique" and len(fields) == 1
             errors.setdefault(fields[0] if is_of_one_field else NON_FIELD_ERRORS, []).append(error)
     if errors:

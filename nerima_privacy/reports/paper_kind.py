@@ -33,7 +33,9 @@ def _values(report: AnnualReport) -> Mapping[str, Any]:
 
 
 class AnnualReports(PaperKind):
-    code, label, model = PAPER_KIND, "運用状況", AnnualReport
+    code = PAPER_KIND
+    label = "運用状況"
+    model = AnnualReport
     has_harmless_title = True
     action, route, read_action = "issue_annual_report", "annual_report", "annual_report"
     print_route = "print_annual_report"

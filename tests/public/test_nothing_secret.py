@@ -13,9 +13,9 @@ from django.http import HttpResponse
 from django.urls import resolve, reverse
 from django.utils import timezone
 
-from councils.letters.services.publication import withhold_opinion
 from councils.agenda.services.agenda import add_item
 from councils.announcements.services import announce_meeting
+from councils.letters.services.publication import withhold_opinion
 from councils.minutes.services.minutes import edit_minutes
 from councils.minutes.services.minutes_corrections import correct_minutes
 from councils.minutes.services.utterances import add_utterance

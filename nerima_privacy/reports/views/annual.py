@@ -191,7 +191,8 @@ class EnterFiguresView(ReportFormView):
 
 
 class IssueAnnualReportView(IssueMixin, ReportFormView):
-    paper_kind, printed_fields = PAPER_KIND, ("remark",)
+    paper_kind = PAPER_KIND
+    printed_fields = ("remark",)
     form_class = IssueReportForm
     service = services.issue_annual_report
     heading = "運用状況の発行"

@@ -96,9 +96,11 @@ class CarriedItems(SecretariatTaskSource):
         ahead = ahead.exclude(pk=OuterRef("meeting")).order_by("held_on", "pk")
         day = OuterRef("meeting__held_on")
         later = ahead.filter(Q(held_on__gt=day) | Q(held_on=day, pk__gt=OuterRef("meeting")))
-        # As in `carried_over`, only an item of a cancelled meeting can move to an earlier meeting.
+        # As in `carried_over`, only an item of a cancelled meeting can move to an earlier meeting. One that is
+        # past, and merely not recorded yet, cannot take it up.
+        open_to_it = ahead.filter(Q(held_on__gte=day) | Q(held_on__gte=self.day))
         first = Case(
-            When(is_removed=True, then=Subquery(ahead.values("pk")[:1])), default=Subquery(later.values("pk")[:1])
+            When(is_removed=True, then=Subquery(open_to_it.values("pk")[:1])), default=Subquery(later.values("pk")[:1])
         )
         return super().read(rows.annotate(next_meeting=first))
 

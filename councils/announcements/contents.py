@@ -57,15 +57,30 @@ def contents_of(announcement: Announcement, meeting: Meeting, items: Iterable[Ag
     """Return what residents read of the meeting as it is now, without the texts that nobody has checked."""
     checked = announcement.checked_texts
     mark = CANCELLED_MARK if meeting.status == MeetingStatus.CANCELLED else ""
-    starts = f"{clock(meeting.starts_at)}から" if meeting.starts_at else ""
     place = meeting.place if meeting.place in checked else _UNCHECKED_PLACE
     return Contents(
         title=f"{meeting.numbering}{announcement.body_name}{mark}",
-        when=format_date(meeting.held_on, "weekday") + starts,
+        when=when_of(meeting),
         place=place if meeting.place else "未定",
         remark=_remark(meeting),
         items=[(item.block.get_kind_display(), _shown_title(item, checked)) for item in items],
     )
+
+
+def when_of(meeting: Meeting) -> str:
+    starts = f"{clock(meeting.starts_at)}から" if meeting.starts_at else ""
+    return format_date(meeting.held_on, "weekday") + starts
+
+
+def describe_unannounced(meeting: Meeting, items: Iterable[AgendaItem]) -> str:
+    """Return a sentence on what the meeting's announcement lacks, or "" if it is complete or not online."""
+    announcement = announcement_of(meeting)
+    if announcement is None:
+        return ""
+    missing = set(public_texts(meeting, items)).difference(announcement.checked_texts)
+    kinds = {"場所": meeting.place in missing, "件名": bool(missing - {meeting.place})}
+    names = "と".join(name for name, is_missing in kinds.items() if is_missing)
+    return f"掲載していない{names}があります。" if names else ""
 
 
 def _public_title(item: AgendaItem) -> str:

@@ -1,15 +1,29 @@
-"""Compares an issued convocation (開催通知) with the current agenda."""
+"""Compares an issued convocation (開催通知) with the current agenda and members."""
 
 from operator import itemgetter
 from typing import Any
 
-from django.db.models import Exists, OuterRef, Subquery
+from django.db.models import Case, Exists, OuterRef, QuerySet, Subquery, When
 
-from councils.models import AgendaBlock, AgendaItem, Convocation, Meeting
+from councils.models import AgendaBlock, AgendaItem, Appointment, Attendance, Convocation, Meeting
+from councils.models.meetings import NOTICE_KIND
+from nerima_core.dispatches.models import IN_FORCE, Dispatch, Status
+from nerima_core.web.tasks.start_dates import first_of, first_written
 
 _OF_ITEM = ("is_removed", "block", "position", "title", "point", "is_public")
 _OF_BLOCK = ("position", "heading")
 Item = dict[str, Any]
+NEW_MEMBER = "開催通知の送付後に委嘱した委員がいます。再発出して、送付してください。"
+
+
+def has_new_member() -> Exists:
+    """Return an expression for whether a meeting has a member who was appointed after its last convocation was sent."""
+    notices = Dispatch.objects.of(NOTICE_KIND, OuterRef("meeting")).filter(status__in=IN_FORCE)
+    notices = notices.annotate(sent_at=Case(When(status=Status.SENT, then=first_written(Dispatch, "status"))))
+    seats = Appointment.history.filter(id=OuterRef("appointment"))
+    called: QuerySet = Attendance.objects.seated().filter(meeting=OuterRef("pk"))
+    called = called.alias(appointed_at=first_of(seats))
+    return Exists(called.filter(appointed_at__gt=Subquery(notices.values("sent_at")[:1])))
 
 
 def agenda_difference(meeting: Meeting) -> str:

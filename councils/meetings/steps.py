@@ -11,7 +11,7 @@ from django.db.models import Q
 from django.urls import reverse
 
 from councils.agenda.agenda import Part
-from councils.meetings.convocation_changes import agenda_difference
+from councils.meetings.convocation_changes import NEW_MEMBER, agenda_difference
 from councils.meetings.quorum import members_present
 from councils.meetings.services import convening
 from councils.meetings.services.meetings import can_open_on
@@ -163,6 +163,8 @@ class MeetingSteps:
         if notice and notice.is_outdated and not self.has_opened:
             button = self._button("convene_meeting", "開催通知を再発出")
             return Step(title, note="発出後に日時または場所が変更されました。", links=links, button=button)
+        if not self.has_opened and getattr(self.meeting, "has_new_member", False):
+            return Step(title, note=NEW_MEMBER, links=links, button=self._button("convene_meeting", "開催通知を再発出"))
         if notice and not self.has_opened and (difference := agenda_difference(self.meeting)):
             note = f"{difference}委員に知らせるときは、再発出します。"
             button = self._button("convene_meeting", "開催通知を再発出")

@@ -10,9 +10,10 @@ from django.db.models.functions import Coalesce
 from django.urls import reverse
 
 from councils.agenda.changes import agenda_changes
+from councils.announcements.contents import announcement_of, describe_unannounced, items_of
 from councils.letters import queries as letters
 from councils.meetings import deadlines
-from councils.meetings.convocation_changes import agenda_difference
+from councils.meetings.convocation_changes import NEW_MEMBER, agenda_difference, has_new_member
 from councils.meetings.deadlines import AgendaDeadline
 from councils.meetings.discrepancies import discrepancies
 from councils.meetings.services.convening import PAPER_KIND as NOTICE_KIND
@@ -46,6 +47,7 @@ class _Preparation(TypedDict):
     reply_by: date | None
     changed_at: datetime
     has_packet: bool
+    has_new_member: bool
     packet_sent_on: date | None
     asked: int
     told: int
@@ -103,7 +105,7 @@ class MeetingsAhead(SecretariatTaskSource):
     counted_in = "meeting_list"
     due = "held_on"
     calendar = Calendar("meetings", "会議", 40, actions=("view_meeting",))
-    related = ["body", "convocation"]
+    related = ["body", "convocation", "announcement"]
     queryset = Meeting.objects.filter(status__in=[MeetingStatus.PREPARING, MeetingStatus.CONVENED, MeetingStatus.OPEN])
     has_further_steps = True
 
@@ -115,6 +117,7 @@ class MeetingsAhead(SecretariatTaskSource):
             reply_by=F("convocation__reply_by"),
             changed_at=last_written(Meeting),
             has_packet=Exists(packets),
+            has_new_member=has_new_member(),
             packet_sent_on=Subquery(packets.values("distributed_on")[:1]),
             asked=Count("items", filter=kept & is_asked),
             told=Count("items", filter=kept & ~is_asked),
@@ -134,6 +137,13 @@ class MeetingsAhead(SecretariatTaskSource):
                 step |= {"verb": "会議を開会する", "button": "開会"}
         elif reissue := self._reissue_task(row):
             return reissue
+        elif row.has_new_member and not self._awaits_approval(row):
+            detail = NEW_MEMBER
+            step = {"verb": "開催通知を再発出する", "button": "再発出"}
+        elif unannounced := self._unannounced(row):
+            detail = unannounced
+            url = reverse("announce_meeting", args=[row.pk])
+            step = {"verb": "開催案内を更新する", "button": "更新", "step_url": url}
         elif row.has_packet and is_outdated(row.distributions.filter(paper=None)[0]):
             detail = OUTDATED
             step = {"verb": "資料一式を再作成する", "button": "再作成"}
@@ -155,11 +165,19 @@ class MeetingsAhead(SecretariatTaskSource):
         (決裁依頼), this returns None, because the document's approval has a to-do of its own.
         """
         is_moved = row.status == MeetingStatus.CONVENED and hasattr(row, "convocation") and row.convocation.is_outdated
-        if not is_moved or Dispatch.objects.of(NOTICE_KIND, row.pk).submitted().exists():
+        if not is_moved or self._awaits_approval(row):
             return None
         detail = "開催通知の発出後に、日時または場所が変更されました。再発出してください。"
         task = self.line(row, verb="開催通知を再発出する", button="再発出", detail=detail, countdown=None)
         return replace(task, target=local_day(row.changed_at))
+
+    def _awaits_approval(self, meeting: Meeting) -> bool:
+        return Dispatch.objects.of(NOTICE_KIND, meeting.pk).submitted().exists()
+
+    def _unannounced(self, meeting: Meeting) -> str:
+        if announcement_of(meeting) is None or not self.may(["announce_meeting"]):
+            return ""
+        return describe_unannounced(meeting, items_of(meeting))
 
     def _has_sent_all(self, meeting: Meeting) -> bool:
         if not Dispatch.objects.of(NOTICE_KIND, meeting.pk).filter(status=DispatchStatus.SENT).exists():

@@ -1,6 +1,7 @@
 """Shows the council's announced meetings (開催案内) to everybody."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 from uuid import UUID
 
 from django.db.models import Prefetch
@@ -8,8 +9,9 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.urls import reverse
 
 from councils.announcements.contents import Contents, contents_of
+from councils.announcements.remarks import current_remark
 from councils.minutes import editions
-from councils.models import AgendaItem, Announcement
+from councils.models import AgendaItem, Announcement, Meeting
 from nerima_privacy.public.framing import for_everybody, show, today
 from nerima_privacy.public.setting import Setting
 
@@ -36,5 +38,12 @@ def page(request: HttpRequest, key: UUID) -> HttpResponse:
     if not found:
         raise Http404
     has_minutes = editions.online().filter(meeting__token=key).exists()
-    context = {"current": "minutes", "contents": found[0], "key": key, "has_minutes": has_minutes}
-    return show(request, "meeting", today(), context)
+    setting = today()
+    remark = current_remark(Meeting.objects.get(token=key), found[0].remark, setting.today)
+    context = {
+        "current": "minutes",
+        "contents": replace(found[0], remark=remark),
+        "key": key,
+        "has_minutes": has_minutes,
+    }
+    return show(request, "meeting", setting, context)

@@ -10,15 +10,19 @@ from django.urls import reverse
 from django.utils import timezone
 
 from councils.agenda.services.agenda import edit_agenda_item
+from councils.meetings.services.attendance import call_members
+from councils.meetings.services.convening import convene_meeting
 from councils.meetings.services.meeting_undos import undo_cancellation
 from councils.meetings.services.meetings import EDITABLE, cancel_meeting, edit_meeting
 from nerima_core.common.wareki import format_date
+from nerima_core.dispatches.services.issuance import IssueDetails
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_privacy.public.site import changes
-from tests.councils.factories import TermFactory, meeting_of
+from tests.councils.factories import AppointmentFactory, TermFactory, meeting_of
 from tests.councils.sittings import told
 from tests.ending import end_transaction
+from tests.home.dashboards import tasks
 from tests.organization.factories import person
 from tests.public.factories import listed_export, site_zip, ward
 from tests.seeds import seed_layouts
@@ -111,7 +115,8 @@ def test_words_that_nobody_previewed_wait_for_the_next_press(meeting, client):
     edit_item(meeting, OPEN, title="点検の結果について")
     edit(meeting, place="高橋花子様の自宅")
     new = ("追加の報告", "点検の結果", "高橋花子")
-    assert [words for words in (*new, OPEN, "本庁舎") if words in public(meeting).text] == []
+    assert [words for words in (*new, OPEN) if words in public(meeting).text] == []
+    assert "本庁舎" not in public(meeting).context["contents"].place
     client.force_login(person(Role.SECRETARIAT))
     assert "開催案内を更新" in client.get(reverse("view_agenda", args=[meeting.pk])).text
     announce(meeting, reason="本人の了解があるため")
@@ -139,3 +144,57 @@ def test_a_move_and_a_cancellation_reach_the_page_and_are_urgent_for_an_exported
 def test_a_meeting_whose_day_has_passed_is_not_announced(meeting):
     edit(meeting, held_on=timezone.localdate() - timedelta(days=1))
     assert "開催日を過ぎて" in announce(meeting).text
+
+
+def test_a_move_says_what_was_public_before_and_nothing_else(meeting):
+    edit(meeting, place="東庁舎６階")
+    announce(meeting)
+    assert "変更前" not in public(meeting).text
+    day = meeting.held_on
+    edit(meeting, held_on=day + timedelta(days=7), place="高橋花子様の自宅")
+    edit(meeting, place="西庁舎９階")
+    text = public(meeting).text
+    assert f"日時を変更しました（変更前：{format_date(day, 'weekday')}午前10時から）" in text
+    assert ("場所を変更しました（変更前：東庁舎６階）" in text, "高橋" in text, "本庁舎" in text) == (
+        True,
+        False,
+        False,
+    )
+    edit(meeting, held_on=timezone.localdate() - timedelta(days=1))
+    assert "開催日を過ぎています" in public(meeting).text
+
+
+def test_an_unannounced_title_is_a_task(meeting, client):
+    announce(meeting)
+    told(meeting, "追加の報告について")
+    secretary = person(Role.SECRETARIAT)
+    client.force_login(secretary)
+    assert "掲載していない件名があります" in client.get(reverse("view_agenda", args=[meeting.pk])).text
+    assert tasks(secretary, "meetings")[0].step_url == reverse("announce_meeting", args=[meeting.pk])
+    announce(meeting)
+    assert tasks(secretary, "meetings")[0].verb == "会議を準備する"
+
+
+def test_a_new_notice_says_what_changed(meeting):
+    convene_meeting(meeting, actor=SYSTEM)
+    edit(meeting, place="西庁舎９階")
+    assert convene_meeting(meeting, actor=SYSTEM).replacement.startswith("場所を変更しました。この通知は、")
+    assert convene_meeting(meeting, actor=SYSTEM).replacement.startswith("この通知は、")
+
+
+def test_a_member_appointed_after_the_notice_is_a_task_until_it_is_issued_again(meeting, client):
+    convene_meeting(meeting, particulars=IssueDetails(sent_on=timezone.localdate(), way="letter"), actor=SYSTEM)
+    AppointmentFactory(term=meeting.term)
+    call_members(meeting, actor=SYSTEM)
+    secretary = person(Role.SECRETARIAT)
+    client.force_login(secretary)
+    assert "送付後に委嘱した委員" in client.get(reverse("view_agenda", args=[meeting.pk])).text
+    assert tasks(secretary, "meetings")[0].button == "再発出"
+    convene_meeting(meeting, actor=SYSTEM)
+    assert tasks(secretary, "meetings")[0].button == "準備"
+
+
+def test_items_of_a_cancelled_meeting_do_not_go_to_an_earlier_one_that_is_past(meeting):
+    meeting_of(meeting.term, held_on=timezone.localdate() - timedelta(days=1))
+    cancel_meeting(meeting, reason="台風のため", actor=SYSTEM)
+    assert {task.verb for task in tasks(person(Role.SECRETARIAT), "carried_items")} == {"つぎの会議を登録する"}

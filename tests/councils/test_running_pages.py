@@ -1,6 +1,6 @@
 """会議の進行のページ: the secretariat records what came of the items; what is refused stays in the form."""
 
-from datetime import time
+from datetime import time, timedelta
 
 import pytest
 from django.urls import reverse
@@ -146,3 +146,10 @@ def test_opening_on_the_day_records_the_time_that_closing_asks_for(secretary):
         meeting.refresh_from_db()
     untimed, timed, past = (meeting.starts_at for meeting in meetings)
     assert (untimed is not None, timed, past) == (True, time(10), None)
+
+
+def test_an_absence_alone_is_no_lack_of_quorum(secretary):
+    meeting = sitting(held_on=timezone.localdate() + timedelta(days=1))
+    meeting.attendances.first().store_as(SYSTEM, action="record_presence", came=False)
+    page = secretary.get(reverse("run_meeting", args=[meeting.pk]))
+    assert ("定足数に不足" in page.text, page.context["lacks_quorum"]) == (False, False)

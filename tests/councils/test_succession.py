@@ -52,6 +52,9 @@ def test_one_step_ends_a_seat_and_gives_it_to_the_successor(held, secretary):
     assert {row.appointment for row in held.attendances.seated()} == set(before)
     chairs = [OfficeHolding.objects.as_of(day).get().appointment for day in (HELD_ON, coming.held_on)]
     assert chairs == [seat, successor]
+    assert [
+        row.meeting for row in secretary.get(reverse("view_member", args=[seat.member_id])).context["page"].rows
+    ] == [held]
 
 
 @pytest.mark.parametrize(

@@ -61,8 +61,8 @@ def convene_meeting(
     given = {"particulars": particulars, "options": fields | {"reply_by": reply_by and str(reply_by)}}
     with issuance.issue(PAPER_KIND, meeting, on=today, actor=actor, **given):
         meeting.store_as(actor, action="convene_meeting", status=MeetingStatus.CONVENED, convened_on=day)
+        meeting.replacement = replacement(meeting)  # It reads the earlier notice, which the next line overwrites.
         notice.save_as(actor, action="convene_meeting")
-        meeting.replacement = replacement(meeting)
         pdf = output.print_rows(sheets.get(CODE), [meeting], today=day, allow_missing=allow_missing)
         notice.file = files.store(f"{meeting}開催通知.pdf", pdf, actor=actor, purpose=CONVOCATION)
         notice.save_as(actor, action="convene_meeting")
@@ -85,9 +85,24 @@ def render_notice(values: Any, today: date) -> SafeString:
 
 
 def replacement(meeting: Meeting) -> str:
-    """The sentence with which a new notice names the one in force; empty for the first."""
+    """Return the words with which a new notice says what changed and names the one in force; "" for the first."""
     earlier = Dispatch.objects.of(PAPER_KIND, meeting.pk).filter(status__in=IN_FORCE).first()
-    return f"この通知は、{earlier.citation}の通知に代わるものです。" if earlier else ""
+    return f"{_describe_move(meeting)}この通知は、{earlier.citation}の通知に代わるものです。" if earlier else ""
+
+
+def _describe_move(meeting: Meeting) -> str:
+    told = Convocation.objects.filter(meeting=meeting, told_day__isnull=False).first()
+    if told is None:
+        return ""
+    if meeting.is_written != (told.told_replies_due_on is not None):
+        return "開催方法を変更しました。"
+    changes = {
+        "日時": told.told_day != meeting.held_on or told.told_time not in (None, meeting.starts_at),
+        "場所": told.told_place not in ("", meeting.place),
+        "回答期限": told.told_replies_due_on != meeting.replies_due_on,
+    }
+    names = "および".join(name for name, has_changed in changes.items() if has_changed)
+    return f"{names}を変更しました。" if names else ""
 
 
 def _notice(meeting: Meeting, today: date, **fields: Any) -> Convocation:

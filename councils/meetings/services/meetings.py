@@ -96,7 +96,10 @@ def edit_meeting(meeting: Meeting, *, values: Mapping[str, Any], lock: int, acto
     if meeting.status in (MeetingStatus.PREPARING, MeetingStatus.CONVENED):
         _announce_move(meeting, before, actor)
         if meeting.place != before.place and not meeting.is_written:
-            notifications.notify_departments(meeting, f"の場所は、{meeting.place or '未定'}に変更されました。", actor)
+            words = mailable(
+                f"の場所は、{meeting.place or '未定'}に変更されました。", in_mail="の場所が変更されました。"
+            )
+            notifications.notify_departments(meeting, words, actor)
     return meeting
 
 

@@ -14,7 +14,7 @@ from councils.agenda.forms import PointForm
 from councils.agenda.numbering import rule_of
 from councils.agenda.ordering import Order
 from councils.agenda.services.agenda import StaleAgenda
-from councils.announcements.contents import announcement_of, public_texts
+from councils.announcements.contents import describe_unannounced
 from councils.meetings.agenda_rows import agenda_rows
 from councils.meetings.errors import NoBodyRule
 from councils.meetings.letter_status import LetterCell, letter_cells
@@ -150,12 +150,10 @@ def _packet_remark(page: MeetingPage, letters: Iterable[LetterCell]) -> str:
     return remark
 
 
-def _announcement(page: MeetingPage) -> dict[str, bool]:
+def _announcement(page: MeetingPage) -> dict[str, object]:
     may_announce = "announce_meeting" in page.may and page.today <= page.meeting.held_on
-    announcement = announcement_of(page.meeting)
-    texts = set(public_texts(page.meeting, [line.item for line in page.lines]))
-    is_behind = announcement is not None and not texts.issubset(announcement.checked_texts)
-    return {"may_announce": may_announce, "has_unannounced_texts": may_announce and is_behind}
+    unannounced = describe_unannounced(page.meeting, [line.item for line in page.lines]) if may_announce else ""
+    return {"may_announce": may_announce, "unannounced": unannounced}
 
 
 def _attendance(meeting: Meeting) -> dict[str, object]:

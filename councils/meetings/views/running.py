@@ -169,6 +169,7 @@ def day_page(request: HttpRequest, meeting: Meeting, *, roster: Roster | None = 
     # Where no quorum is laid down, results can be recorded without any roster.
     only_absences = {row.came for row in roll} == {None, False}
     is_incomplete = only_absences or (is_unrecorded and bool(roll or needed))
+    is_uncounted = is_unrecorded or (only_absences and not meeting.is_written)
     needs_attendance = "close_meeting" in may and is_incomplete and not settle.is_bound
     may_settle = "record_outcome" in may and bool(settle.lines)
     context: dict[str, Any] = {
@@ -192,7 +193,8 @@ def day_page(request: HttpRequest, meeting: Meeting, *, roster: Roster | None = 
         "has_open_items": any(line.outcome is None for line in page.lines),
         "open_items": sum(line.outcome is None for line in page.lines),
         "open_reports": _open_reports(parts),
-        "lacks_quorum": fewest < (needed or 0) and not is_unrecorded,
+        "lacks_quorum": fewest < (needed or 0) and not is_uncounted,
+        "is_uncounted": is_uncounted,
         "is_unrecorded": is_unrecorded,
         "members": len(roll),
         "present": present,

@@ -8,12 +8,17 @@ from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.functional import cached_property
 
+from councils.meetings.convocation_changes import has_new_member
 from councils.meetings.sections import meeting_frame
 from councils.models import Meeting
 from nerima_core.organization import rules
 from nerima_core.web.service_views import ActionView, ServiceFormView, ServiceView
 
-_MEETINGS = Meeting.objects.with_notice_status().select_related("body", "term", "announcement")
+_MEETINGS = (
+    Meeting.objects.with_notice_status()
+    .select_related("body", "term", "announcement")
+    .annotate(has_new_member=has_new_member())
+)
 
 
 def find_meeting(request: HttpRequest, action: str, pk: int) -> Meeting:

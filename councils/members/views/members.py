@@ -112,7 +112,7 @@ def view_member(request: HttpRequest, pk: int) -> HttpResponse:
     member = get_object_or_404(Member.objects.select_related("body"), pk=pk)
     held = Prefetch("offices", OfficeHolding.objects.filter(is_removed=False), to_attr="held")
     seats = member.appointments.select_related("term", "member").prefetch_related(held).order_by("-term__number", "-pk")
-    asked = Attendance.objects.filter(appointment__member=member).select_related("meeting__body")
+    asked = Attendance.objects.seated().filter(appointment__member=member).select_related("meeting__body")
     context = {
         "member": member,
         "seats": [

@@ -15,7 +15,7 @@ class ReplaceMemberView(SeatFormView):
     heading = "{object}の交代"
     explanation = "後任は、前任の残りの期間と名簿の順を引き継ぎ、交代の日以後の終了していない会議の出欠に加わります。"
     submit_label = "交代を登録"
-    success_message = "{object}の後任に、{result}を登録しました。発出済みの開催通知は、別に送付してください。"
+    success_message = "{object}の後任に、{result}を登録しました。発出済みの開催通知は、再発出して送付してください。"
     error_fields = {CameOutside: "starts_on", SameSurname: "distinction"}
 
     def get_next_url(self, result: Appointment) -> str:

@@ -9,6 +9,7 @@ from django import forms
 from django.forms.boundfield import BoundField
 
 from incidents.follow_up_notices.questions import Question, possible_questions, questions_about
+from incidents.follow_up_notices.sent_notices import logs_of
 from incidents.models import AccountVersion, Audience, Incident, SecondaryDamage, StatementKind
 from incidents.models.quantities import total_persons
 from incidents.public_explanation.audience_texts import POSTING, PUBLIC
@@ -55,6 +56,10 @@ _QUESTIONS: dict[str, tuple[str, str]] = {
     PUBLIC: ("公表ページ", "訂正する"),
     POSTING: ("公表ページのプレスリリース", "続報に差し替える"),
 }
+_TAKES_RELEASE_DOWN = (
+    "続報を掲載せずに訂正を公表すると、掲載中のプレスリリースは公表ページから削除されます。"
+    "残す場合は、続報を発表して掲載してください。"
+)
 
 
 class SuggestedText(NamedTuple):
@@ -319,6 +324,9 @@ class ExplanationForm(ExplanationFormBase):
             self.fields[f"tells_{key}"].help_text = "対象から外れた方を含みます。その方への連絡も判断してください。"
         if key == Audience.PERSONS and self.source.incident.cause and UNDER_INVESTIGATION in self._typed("cause"):
             self.fields[f"tells_{key}"].help_text += "事故の原因は入力済みですが、「原因」は「調査中」のままです。"
+        incident = self.source.incident
+        if key == PUBLIC and any(message.is_posted for message in logs_of((incident.pk,))[incident.pk].messages):
+            self.fields[f"tells_{key}"].help_text += _TAKES_RELEASE_DOWN
         self.fields[f"reason_{key}"] = textarea_field(f"行わない理由（{_QUESTIONS[key][0]}）", 1, required=False)
         reason = "公開しません" if key in (PUBLIC, POSTING) else "経過が加わったのみの場合は不要"
         self.optional_notes = self.optional_notes | {f"tells_{key}": "文を改めた場合に選択", f"reason_{key}": reason}

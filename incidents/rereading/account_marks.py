@@ -3,8 +3,9 @@
 from collections.abc import Iterator, Sequence
 
 from incidents.models import AccountVersion
-from incidents.public_explanation.facts import CAUSE, MEASURES
+from incidents.public_explanation.facts import CAUSE, FIGURES, MEASURES
 from incidents.public_explanation.versions import PARTS, PublicExplanation
+from incidents.rereading.counts import figures_in, replaced_figures
 from incidents.rereading.fact_trail import fact_trail
 from incidents.rereading.name_edits import words_around_names
 from incidents.rereading.topics import ACCOUNT_PARTS, Facts
@@ -14,6 +15,8 @@ from nerima_core.printing.prose.placeholders import alphanumerics
 
 Marks = dict[str, list[ChangedFact]]  # by part name, the facts that changed after its text was written
 
+# Maps each free text of an incident to the part of the explanation that retells it.
+_RETOLD_IN = {"内容": "summary", CAUSE: "cause", "回収・削除の経過": "state", "二次被害の内容": "damage_note"}
 _SHORTEST_QUOTATION = 8  # a shorter text, such as 「紙」, can also occur without being copied
 
 
@@ -21,16 +24,31 @@ def facts_known_to(version: AccountVersion, now: Facts) -> Facts:
     """Return the facts stored with a version, updated with those of `now` that its own texts already state.
 
     The office often writes the cause and the measures here first. Entering them in the incident later is not news.
+    Nor is bringing a text of the incident up to a count that the version gives.
     """
     known = dict(version.facts)
     for label, text in (("内容", version.summary), (CAUSE, version.cause)):
         if label in known and text and alphanumerics(now.get(label, "")) == alphanumerics(text):
+            known[label] = now[label]
+    for label, name in _RETOLD_IN.items():
+        if label in known and _only_catches_up(version, name, known[label], now.get(label, "")):
             known[label] = now[label]
     before = set(known.get(MEASURES, "").splitlines())
     after = set(now.get(MEASURES, "").splitlines())
     if before < after and all(alphanumerics(line) in alphanumerics(version.measures) for line in after - before):
         known[MEASURES] = now[MEASURES]
     return known
+
+
+def _only_catches_up(version: AccountVersion, part: str, before: str, after: str) -> bool:
+    """Return whether a text of the incident differs only in counts that the version's `part` already has right.
+
+    The summary is printed beside the incident's counts, so it need not repeat them.
+    """
+    replaced = replaced_figures(before, after)
+    stated = figures_in(getattr(version, part))
+    beside = figures_in(version.facts.get(FIGURES, "")) if part == "summary" else set()
+    return bool(replaced) and all(new in stated or (new in beside and old not in stated) for old, new in replaced)
 
 
 def outdated_parts(

@@ -10,6 +10,7 @@ import json
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from itertools import dropwhile
 from typing import Any, NamedTuple
 
 from django.utils.text import Truncator
@@ -163,6 +164,7 @@ def _mark(
         # An edit elsewhere in the text does not show that an old count was kept on purpose. Only a confirmation does.
         ticked = [trail.saves[trail.position_of(row)].facts[FIGURES] for row in seen if row.action == TICK]
         former = set() if trail.now[FIGURES] in ticked else figures_in(line.text) & trail.former_counts
+        former -= _recounted_below(line, section, trail)
         if found or former:
             marked.append(line.text)
             changes |= {change.label: change for change in found}
@@ -172,6 +174,16 @@ def _mark(
         if marked
         else []
     )
+
+
+def _recounted_below(line: _Line, section: StatementSection, trail: FactTrail) -> set[int]:
+    """Return the former counts whose successor a later line gives, if `line` is dated and so was true on its day."""
+    if not line.topics.is_dated:
+        return set()
+    rows = dropwhile(lambda row: alphanumerics(line.text) not in alphanumerics(row), section.text.splitlines())
+    later = figures_in("\n".join(list(rows)[1:])) & figures_in(trail.now[FIGURES])
+    earlier = (figures_in(save.facts[FIGURES]) for save in trail.saves)
+    return {number for counts in earlier if later - counts for number in counts}
 
 
 @request_cached

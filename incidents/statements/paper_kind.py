@@ -11,7 +11,7 @@ from django.urls import reverse
 from incidents.external_documents import bundled_drafts, drafts
 from incidents.external_documents import services as outward
 from incidents.external_documents.composition import ANNOUNCED, announced_on
-from incidents.follow_up_notices.sent_notices import COMMISSION
+from incidents.follow_up_notices.sent_notices import COMMISSION, logs_of
 from incidents.follow_up_notices.updates import changes_since
 from incidents.models import LEAK_REPORTS, Incident, IncidentStatus, Statement, StatementKind
 from incidents.models.tellings import WRITTEN_TO_BEFORE, Audience, Means, Reach, ReportKind, Telling
@@ -47,6 +47,7 @@ _WAYS: Mapping[str, Sequence[str]] = {
     StatementKind.COUNCIL_REPORT: (Way.MEETING, Way.LETTER, Way.MAIL, Way.OTHER),
 }
 CANCELLED = "事故取消済"
+_LATER_FINAL = "漏えい等報告（続報・確報）"
 
 
 @request_cached
@@ -68,12 +69,15 @@ class StatementPaperKind(PaperKind):
     case_model = Incident
 
     def describe(self, row: Any, options: Options) -> Description:
-        title = f"{row.kind_name}{_readers_of(row)}　{row.incident.title}"
+        name = _LATER_FINAL if _follows_final_report(row) else row.kind_name
+        title = f"{name}{_readers_of(row)}　{row.incident.title}"
         organ = organ_name(form_items.sender(row))
         return Description(title, organ, row.paper_day, row.number, row.incident_id, row.key, bool(row.key_id))
 
     def notice_name(self, dispatch: Dispatch) -> str:
-        return self.get(dispatch.row).outside_name
+        row = self.get(dispatch.row)
+        is_later = dispatch.title.startswith(_LATER_FINAL)
+        return f"{_LATER_FINAL}　{row.incident.outside_name}" if is_later else row.outside_name
 
     def page(self, row: Any, options: Options) -> str:
         return finished_page(row)
@@ -203,6 +207,14 @@ class StatementPaperKind(PaperKind):
 
     def issued_rows(self) -> QuerySet:
         return super().issued_rows().select_related("incident", "key")
+
+
+def _follows_final_report(row: Statement) -> bool:
+    """Return whether a final report (確報) is a follow-up (続報) to an earlier one, and not its correction."""
+    if row.kind != StatementKind.FINAL or row.title.endswith("（訂正）"):
+        return False
+    sent = (message.paper for message in logs_of((row.incident_id,))[row.incident_id].messages if message.paper)
+    return any((paper.kind, paper.law) == (row.kind, row.law) and (not row.pk or paper.pk < row.pk) for paper in sent)
 
 
 def _readers_of(row: Statement) -> str:

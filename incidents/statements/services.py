@@ -53,7 +53,7 @@ from nerima_core.dispatches.models import Dispatch
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services import approvals, issuance
 from nerima_core.dispatches.services.issuance import NO_ISSUE_DETAILS, IssueDetails
-from nerima_core.dispatches.services.locks import dispatch_for_draft
+from nerima_core.dispatches.services.locks import dispatch_for_draft, hold_number
 from nerima_core.files import issued_pdfs
 from nerima_core.files import services as files
 from nerima_core.history.errors import DomainError
@@ -186,6 +186,7 @@ def edit_statement(
             section.store_as(actor, action="edit_statement")
     redate(row, actor, "edit_statement")
     approvals.void(Statement.PAPER_KIND, row, actor=actor, action="edit_statement")
+    hold_number(kinds.get(row.PAPER_KIND), row, actor, "edit_statement")
     if is_current:  # the issuer of the new day is no changed fact
         approvals.store_fact_snapshot(row.PAPER_KIND, row, actor=actor, action="edit_statement")
     return row

@@ -3,34 +3,49 @@
 Numbers come from the municipality's document management system, so the form shows the last one and guesses none.
 """
 
+import re
+
 from django import forms
 from django.db.models import Model, Q
 
+from nerima_core.common import fiscal_year
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.kinds import Options, PaperKind
-from nerima_core.dispatches.models import ISSUED_STATUSES, SUBMITTED, Dispatch
+from nerima_core.dispatches.models import Dispatch
+from nerima_core.dispatches.register import HOLDS_NUMBER, normalize_document_number
 
 NUMBER = "document_number"
+_RECENT = 50  # documents; an older one does not have the highest number
+_SERIAL = re.compile(r"[0-9]+(?=[^0-9]*$)")
 
 
 def last_number_note(desk: str, organ: str) -> str:
-    """Return a sentence that names the entered document number of this organ's (実施機関) latest document, or "".
+    """Return a sentence that names the last document number that was entered for this organ (実施機関), or "".
 
-    The latest is found by document date, among the kinds of the approval group `desk`. A draft that was submitted for
-    approval has used its number.
+    That is the highest number in the series and fiscal year of the latest document, among the kinds of the approval
+    group `desk`. Documents are not issued in the order of their numbers, and a draft holds its number too.
     """
     is_typed = Q()
     for kind in kinds.every():
         if kind.desk == desk:
             is_typed |= kind.with_typed_number()
-    is_used = Q(status__in=ISSUED_STATUSES) | Q(approval__in=SUBMITTED)
     has_number = ~Q(number="") | (~Q(private_number="") & Q(key__erased_at=None))
-    used = Dispatch.objects.filter(is_typed, is_used, has_number, organ=organ)
-    last = used.select_related("key").order_by("paper_day", "pk").last()
-    if last is None:
+    used = Dispatch.objects.filter(is_typed, HOLDS_NUMBER, has_number, organ=organ)
+    recent = list(used.select_related("key").order_by("-paper_day", "-pk")[:_RECENT])
+    if not recent:
         return ""
+    last = max((paper for paper in recent if _series(paper) == _series(recent[0])), key=_serial)
     return f"{organ}の書類で最後に使用した番号は、{last.shown_number}（{format_date(last.paper_day)}）です。"
+
+
+def _series(dispatch: Dispatch) -> tuple[int, str]:
+    return fiscal_year.of(dispatch.paper_day), _SERIAL.sub("", normalize_document_number(dispatch.shown_number))
+
+
+def _serial(dispatch: Dispatch) -> int:
+    match = _SERIAL.search(normalize_document_number(dispatch.shown_number))
+    return int(match[0]) if match else 0
 
 
 def show_last_number(form: forms.BaseForm, name: str, kind: PaperKind, row: Model) -> None:

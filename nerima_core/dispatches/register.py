@@ -9,7 +9,9 @@ from django.db.models import Q
 from nerima_core.common import fiscal_year
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.kinds import Options, PaperKind
-from nerima_core.dispatches.models import ISSUED_STATUSES, Dispatch
+from nerima_core.dispatches.models import ISSUED_STATUSES, Dispatch, Status
+
+HOLDS_NUMBER = Q(status__in=ISSUED_STATUSES) | Q(status=Status.DRAFT, key__erased_at=None)
 
 
 def normalize_document_number(number: str) -> str:
@@ -17,17 +19,22 @@ def normalize_document_number(number: str) -> str:
     return "".join(unicodedata.normalize("NFKC", number).split())
 
 
-def with_same_number(kind: PaperKind, row: Any, options: Options) -> Dispatch | None:
+def with_same_number(kind: PaperKind, row: Any, options: Options, *, with_drafts: bool = False) -> Dispatch | None:
     """Return the Dispatch of an issued document that has this draft's document number (文書番号), or None.
 
-    Documents of every kind are compared, within the draft's organ (実施機関) and fiscal year.
+    Documents of every kind are compared, within the draft's organ (実施機関) and fiscal year. `with_drafts` also
+    compares the other drafts.
     """
     about = kind.describe(row, options)
     if not (number := normalize_document_number(about.number)):
         return None
     year = fiscal_year.of(about.day)
     days = fiscal_year.first_day(year), fiscal_year.last_day(year)
-    rows = Dispatch.objects.filter(status__in=ISSUED_STATUSES, organ=about.organ, paper_day__range=days)
+    rows = Dispatch.objects.filter(HOLDS_NUMBER, organ=about.organ, paper_day__range=days)
+    if not with_drafts:
+        rows = rows.exclude(status=Status.DRAFT)
+    elif row.pk:
+        rows = rows.exclude(status=Status.DRAFT, kind=kind.code, row=kind.key_of(row))
     rows = rows.exclude(Q(number="") & Q(private_number="")).select_related("key").order_by("pk")
     return next((one for one in rows if normalize_document_number(one.shown_number) == number), None)
 

@@ -14,6 +14,8 @@ from nerima_core.web.steps import Button, Step, StepLink
 UNDER_WAY = (Approval.REQUESTED, Approval.RETURNED, Approval.APPROVED, LAPSED, Status.ISSUED, UNDELIVERED)
 SUBMIT = "submit_for_approval"  # form name of the "request approval" (決裁依頼) button
 AS_OFFERED = "as_offered"  # button value outside the issue page: use that page's initial values
+# It is true whether the approval had been given or only requested.
+LAPSED_NOTE = "決裁を依頼した後に宛先または内容が変わったため、改めて依頼が必要です。"
 
 
 def awaits_request(kind: str, row: Any) -> bool:
@@ -45,7 +47,7 @@ def paper_step(
     """
     if present_stage(stage, dispatch) == LAPSED:
         button = Button("変更された内容を確認", issue_url) if issue_url else None
-        return replace(step, note=f"{step.note}宛先または内容が変わったため、決裁は無効です。", button=button)
+        return replace(step, note=f"{step.note}{LAPSED_NOTE}", button=button)
     if stage == Approval.REQUESTED:
         links = [StepLink(f"{paper}を表示", issue_url)] if issue_url else []
         return replace(step, note=f"{step.note}決裁待ちです。", links=[*links, *step.links], button=None)

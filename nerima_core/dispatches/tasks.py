@@ -13,6 +13,7 @@ from nerima_core.dispatches import kinds
 from nerima_core.dispatches.approval_bundles import FOLLOWS_LEAD
 from nerima_core.dispatches.models import HAS_LAPSED, IN_FORCE, LAPSED, Approval, ApprovalPolicy, Dispatch, Status
 from nerima_core.dispatches.register import cancellation_labels
+from nerima_core.dispatches.steps import LAPSED_NOTE
 from nerima_core.organization.models import Role
 from nerima_core.web.tasks import Priority, Task, TaskSource, register
 from nerima_core.web.tasks.keys import approval_key, case_key, paper_key
@@ -134,7 +135,7 @@ class PapersToSend(Dispatches):
             state = ("returned", "要確認" if mark else "決裁無効")
             button = "書類を確認"
             url = row.get_absolute_url()
-            mark = mark or "宛先または内容が変わったため、決裁は無効です。"
+            mark = mark or LAPSED_NOTE
         return Task(row.title, url, mark, state, button=button, verb=_VERBS[button], key=key)
 
 

@@ -18,6 +18,7 @@ from incidents.models import (
     PublicationPolicy,
     ReleasePosting,
 )
+from incidents.occurrence import UNKNOWN
 from incidents.public_explanation.versions import PublicExplanation
 from incidents.publication import publishing
 from nerima_core.search.documents import Document, DocumentKind, Line, Presented, register
@@ -50,8 +51,9 @@ def removed_since(setting: Setting, day: date) -> int:
 def _shown(incident: Incident) -> dict[str, str]:
     """The public items of the version that the page shows."""
     account = PublicExplanation.of(incident.shown_versions[0])
+    month = "発生月不明" if account.month.startswith(UNKNOWN) else account.month
     return {
-        "name": f"{account.kind}（{account.month}）",
+        "name": f"{account.kind}（{month}）",
         "kind": account.kind,
         "month": account.month,
         "department": "、".join(account.departments),

@@ -295,7 +295,7 @@ def test_no_notice_or_packet_names_a_withdrawn_proposal_and_the_home_tells_of_th
         require_distributable(meeting)
     lapse_if_changed(dispatch)
     (row,) = [row for row in inbox_of(secretary, TODAY).own.rows if row.task.url == meeting.get_absolute_url()]
-    assert {(deed.task.verb, "決裁は無効" in deed.task.detail) for deed in (row, *row.following)} == {
+    assert {(deed.task.verb, "改めて依頼が必要" in deed.task.detail) for deed in (row, *row.following)} == {
         ("書類を見直す", True),
         ("会議を準備する" if meeting.held_on > TODAY else "会議の結果を記録する", False),
     }

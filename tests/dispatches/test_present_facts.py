@@ -197,7 +197,7 @@ def test_a_lapsed_approval_says_so_at_once_and_stays_on_the_home(desk):
     page = clerk.get(letter.get_absolute_url()).text
     assert ("決裁無効" in page, "決裁済" in page) == (True, False)
     case = DisclosureRequest.objects.get(pk=letter.case_id)
-    assert "決裁は無効です" in "".join(step.note for step in steps_of(case, {"issue_letter"}, TODAY))
+    assert "改めて依頼が必要です" in "".join(step.note for step in steps_of(case, {"issue_letter"}, TODAY))
     lapse_changed(timezone.now())
     (task,) = tasks(desk.clerk, "papers_to_send")
     assert (task.state[1], task.url) == ("決裁無効", letter.get_absolute_url())
@@ -211,7 +211,7 @@ def test_an_open_requests_step_says_that_its_approval_has_lapsed(desk):
         notes = [
             one.note for one in steps_of(DisclosureRequest.objects.get(pk=letter.case_id), {"issue_letter"}, TODAY)
         ]
-        assert "決裁は無効です" in "".join(notes)
+        assert "改めて依頼が必要です" in "".join(notes)
         lapse_changed(timezone.now())
 
 

@@ -46,6 +46,14 @@ def copy_description(dispatch: Dispatch, row: Any, options: Options) -> None:
     dispatch.number, dispatch.private_number = ("", about.number) if about.is_number_private else (about.number, "")
 
 
+def hold_number(kind: PaperKind, row: Any, actor: Actor, action: str) -> None:
+    """Store an edited draft's document number (文書番号) on its Dispatch, so that other drafts see it as used."""
+    dispatch = dispatch_for_draft(kind, row)
+    if dispatch.pk and dispatch.shown_number != row.number:
+        copy_description(dispatch, row, dispatch.options)
+        save(dispatch, actor, action)
+
+
 def save(dispatch: Dispatch, actor: Actor, action: str, reason: str = "") -> Dispatch:
     """Validate the dispatch's fields and save it, with an audit trail entry. Raises ValidationError."""
     dispatch.clean_fields()

@@ -1,6 +1,7 @@
 """Mixins for the views in which each app edits and issues its documents."""
 
 from collections.abc import Mapping
+from copy import copy
 from datetime import date
 from typing import Any
 from urllib.parse import urlencode
@@ -32,7 +33,7 @@ from nerima_core.dispatches.register import with_same_number
 from nerima_core.dispatches.services.approvals import ApprovalState, lapse_if_changed, submit_paper
 from nerima_core.dispatches.services.issuance import NO_ISSUE_DETAILS
 from nerima_core.dispatches.steps import AS_OFFERED, SUBMIT
-from nerima_core.dispatches.templatetags.dispatches import as_draft
+from nerima_core.dispatches.templatetags.dispatches import as_draft, title_for
 from nerima_core.printing import glyphs
 from nerima_core.web import page_versions
 from nerima_core.web.error_handling import errors_to_message
@@ -81,10 +82,12 @@ class IssueMixin(ServiceFormView):
 
     @cached_property
     def twin(self) -> Dispatch | None:
-        """The Dispatch of an issued document that has the same document number as this draft, or None."""
+        """The Dispatch of a document with this draft's number, or None. Drafts count until approval is requested."""
         standing = self.standing
         is_draft = getattr(self.object, "issued_on", None) is None
-        return with_same_number(standing.kind, self.object, standing.options) if is_draft else None
+        if not is_draft:
+            return None
+        return with_same_number(standing.kind, self.object, standing.options, with_drafts=standing.may_submit)
 
     @cached_property
     def issuing(self) -> str:
@@ -304,6 +307,26 @@ class SubmitMixin(ServiceFormView):
     """
 
     paper_kind: str
+
+    def take(self, form: Any) -> Any:
+        if SUBMIT in self.request.POST and "number_checked" not in self.request.POST:
+            self._question_used_number(form)
+        return super().take(form)
+
+    def _question_used_number(self, form: Any) -> None:
+        """Raise ValidationError and offer a checkbox if another document has the entered number (文書番号).
+
+        Correcting the number later would void the approval.
+        """
+        draft = copy(self.object)
+        draft.number = form.cleaned_data.get("number", "")
+        twin = draft.number and with_same_number(kinds.get(self.paper_kind), draft, {}, with_drafts=True)
+        if twin:
+            checkbox = forms.BooleanField(label="同じ文書番号で決裁を依頼する", required=False)
+            form.fields = {"number_checked": checkbox} | form.fields
+            form.needed = form.needed | {"number_checked"}
+            used = f"同じ文書番号を、他の書類（{title_for(twin, self.user)}）に使用しています。"
+            raise ValidationError({"number": f"{used}番号を改めるか、同じ番号でよい場合はチェックを入れてください。"})
 
     def finish(self, result: Any) -> Any:
         url = super().finish(result)

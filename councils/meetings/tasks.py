@@ -135,6 +135,8 @@ class MeetingsAhead(SecretariatTaskSource):
             step = {"verb": "会議の結果を記録する", "button": "記録", "step_url": reverse("run_meeting", args=[row.pk])}
             if row.held_on == self.day and row.status != MeetingStatus.OPEN and not row.is_written:
                 step |= {"verb": "会議を開会する", "button": "開会"}
+                if row.has_packet and row.packet_sent_on is None:
+                    detail += "　資料一式は未送付です"
         elif reissue := self._reissue_task(row):
             return reissue
         elif row.has_new_member and not self._awaits_approval(row):

@@ -81,6 +81,13 @@ def test_an_import_names_the_entries_that_the_search_found_in_it():
     assert Operation([entry, run], 2, [], {}).matches == []
 
 
+def test_the_step_that_changed_a_status_names_the_action_and_not_an_update_before_it():
+    minutes = {"register": "councils.minutes", "record": 1}
+    update = IndexedChange(sequence=1, action="refresh_minutes", changes=[["出席委員", "甲", "乙"]], **minutes)
+    step = IndexedChange(sequence=2, action="send_minutes", changes=[["状態", "案", "確認中"]], **minutes)
+    assert Operation([update, step], 2, [], {}).lead.action == "send_minutes"
+
+
 @pytest.mark.both_engines
 def test_changes_are_chosen_by_the_records_section_whoever_made_them(auditor):
     own, other = DepartmentFactory(name="収納課"), DepartmentFactory(name="戸籍課")

@@ -125,7 +125,7 @@ def test_the_pdf_of_an_item_is_asked_for_alone_and_is_ready(meeting, secretary, 
     assert (item.papers.get().label, item.papers.get().is_ready) == ("資料1", True)
 
 
-def test_a_packet_is_made_then_sent_and_its_link_stays_in_each_view(meeting, secretary):
+def test_a_packet_is_made_then_sent_and_its_link_stays_in_each_view(meeting, secretary, monkeypatch):
     add_paper(told(meeting), title="監査", text="本文", is_ready=True, actor=SYSTEM)
     visitor = Visitor(secretary)
     page = press(visitor, visitor.open(meeting.get_absolute_url()), "資料一式を確定")
@@ -134,6 +134,10 @@ def test_a_packet_is_made_then_sent_and_its_link_stays_in_each_view(meeting, sec
     packet = Distribution.objects.get()
     assert packet.distributed_on is None
     assert tasks(secretary, "meetings")[0].verb == "資料一式を送付する"
+    with monkeypatch.context() as clock:
+        on_the_day = timezone.now() + (meeting.held_on - day(0))
+        clock.setattr(timezone, "now", lambda: on_the_day)
+        assert "資料一式は未送付" in tasks(secretary, "meetings")[0].detail
 
     page = visitor.open(meeting.get_absolute_url())
     assert "hx-trigger" not in page.response.text

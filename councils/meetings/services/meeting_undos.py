@@ -17,6 +17,7 @@ from councils.minutes.services.minutes import update_headings
 from councils.models import AgendaItem, BlockKind, Meeting, MeetingStatus, Minutes, Outcome, Result
 from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import Actor
+from nerima_core.notices.mail_text import with_note
 from registry.records.proposals.upgrading import STORE_APPROVAL_DAY
 from registry.records.states import Route
 
@@ -98,7 +99,8 @@ def undo_cancellation(meeting: Meeting, *, reason: str, actor: Actor, number: in
                 paper.store_as(actor, action=action, reason=reason, is_removed=False)
         if item.proposal is not None:
             sync_proposal_with_agenda(item.proposal, actor=actor, action=action, reason=reason)
-    notifications.notify_departments(meeting, f"の中止は取り消されました。理由：{reason}", actor, also=left_out)
+    words = with_note("の中止は取り消されました。", f"理由：{reason}")
+    notifications.notify_departments(meeting, words, actor, also=left_out)
     return left_out
 
 

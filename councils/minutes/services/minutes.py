@@ -36,6 +36,7 @@ from nerima_core.files import issued_pdfs
 from nerima_core.history.errors import DomainError, ReasonRequired
 from nerima_core.history.fact_snapshots import require_unchanged, summary
 from nerima_core.history.write_context import Actor
+from nerima_core.notices.mail_text import mailable
 from nerima_core.organization import rules
 
 PAPER_KIND = "minutes"
@@ -161,7 +162,7 @@ def publish(
         words = (
             "の会議要録が公開されました。" if not is_carried_out() else f"の会議要録の公開が登録されました。{PENDING}"
         )
-        notifications.notify_departments(minutes.meeting, words, actor, page="meeting_minutes")
+        notifications.notify_departments(minutes.meeting, mailable(words), actor, page="meeting_minutes")
         return minutes.store_as(actor, action=action, status=MinutesStatus.PUBLISHED, names_closed_items=False)
 
 
@@ -193,7 +194,7 @@ def take_down(minutes: Minutes, reason: str, action: str, actor: Actor) -> Minut
     minutes.settled_on = minutes.published_on = None
     minutes.return_reason = reason
     notifications.answer_review(minutes, "公開停止となり、差し戻されました。", actor)
-    notifications.notify_departments(minutes.meeting, "の会議要録は、公開停止となりました。", actor)
+    notifications.notify_departments(minutes.meeting, mailable("の会議要録は、公開停止となりました。"), actor)
     return minutes.store_as(actor, action=action, reason=reason, status=MinutesStatus.DRAFT)
 
 

@@ -62,13 +62,14 @@ class _Record:
     def main(self) -> IndexedChange:
         """The audit trail row that best represents what one user action did to this record.
 
-        A workflow step is preferred to a plain save, because it often saves its form first. Incidental writes and mere
-        reorderings come last.
+        A workflow step is preferred to a plain save, because it often saves its form first, and the step that changed
+        the status to any other. Incidental writes and mere reorderings come last.
         """
         own = [
             row for row in self.rows if not (actions.is_incidental(row.action) or _changes_only_position(row))
         ] or self.rows
-        return next((row for row in own if not actions.only_saves(row.action)), own[0])
+        steps = [row for row in own if not actions.only_saves(row.action)] or own[:1]
+        return next((row for row in steps if any(label == STATE for label, _, _ in row.changes)), steps[0])
 
     @cached_property
     def changes(self) -> list[FieldChange]:

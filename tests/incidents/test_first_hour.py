@@ -5,7 +5,9 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
+from incidents.cases.figures import parse
 from incidents.cases.services.measures import edit_measures
+from incidents.cases.services.reporting import report_incident
 from incidents.models import Incident, Measure, Statement, StatementKind
 from incidents.statements.sheets import values
 from nerima_core.common.wareki import format_date
@@ -13,8 +15,9 @@ from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from tests.dispatches import desk as approval
+from tests.ending import end_transaction
 from tests.home.dashboards import tasks
-from tests.incidents.factories import edited, known, reported
+from tests.incidents.factories import IncidentKindFactory, edited, known, reported
 from tests.incidents.pages import boxes
 from tests.incidents.test_case_page import MARK, TODAY, _people, leak, opened
 from tests.incidents.test_statements import complete, drafted, issued, page
@@ -41,6 +44,16 @@ def test_the_office_and_its_head_hear_of_kind_and_size_and_the_it_section_of_an_
     edited(edited(incident, channel="ransomware"), cause="脆弱性")
     reported(figures="", channel="intrusion")
     assert [("不正アクセス" in text, MARK in text) for text in heard(it)] == [(True, False)] * 2
+
+
+def test_the_mail_to_the_departments_head_names_no_number_before_there_is_one(people):
+    head = person(Role.HEAD, DepartmentFactory(name="税務課"))
+    department = head.assignments.get().department
+    values = {"title": "誤送付", "occurred_on": "令和6年5月", "summary": "誤送付", "kind": IncidentKindFactory()}
+    clerk = person(Role.CLERK, department)
+    report_incident(department=department, values=values, figures=parse("3名分"), on=TODAY, actor=clerk)
+    end_transaction()
+    assert Notice.objects.get(user=head).mail_text.startswith("事故の報告がありました。")
 
 
 def test_a_unit_that_the_department_made_up_is_in_the_notice_but_not_in_its_mail(people):

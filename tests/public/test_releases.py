@@ -194,10 +194,9 @@ def test_a_new_count_ends_with_the_corrected_release_posted_in_either_order(rele
     post_release(release, **BY)
     incident = edited(release.incident, "77名分", reason="判明したため")
     confirmed(incident)
-    if not is_page_first:
-        send_correction(release)
-    given = {name: getattr(incident, name) for name in ("publication", "publication_ground", "lock")}
-    decide_publication(incident, **given, reason="誤り", **BY)
-    if is_page_first:
-        send_correction(release)
-    assert "（訂正）" in public_text(incident)
+    if is_page_first:  # else posting the release updates the summary too
+        given = {name: getattr(incident, name) for name in ("publication", "publication_ground", "lock")}
+        decide_publication(incident, **given, reason="誤り", **BY)
+    send_correction(release)
+    summary, _, posted = public_text(incident).partition("プレスリリース：")
+    assert ("77名分" in summary, "（訂正）" in posted) == (True, True)

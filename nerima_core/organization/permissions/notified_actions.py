@@ -102,7 +102,7 @@ _INCIDENT = Subject(
     "事故{row.receipt_number}",
     ("department", "departments"),
     request="report_incident",
-    mail_name="事故{name}",
+    mail_name="事故{row.receipt_number}",
 )
 _STATEMENT = Subject(
     "incidents.Statement",

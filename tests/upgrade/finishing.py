@@ -7,7 +7,7 @@ import re
 from contextlib import contextmanager
 from datetime import datetime, timedelta
 from hashlib import sha256
-from itertools import cycle, islice
+from itertools import count, cycle, islice
 from pathlib import Path
 from types import SimpleNamespace
 from urllib.parse import urljoin
@@ -479,11 +479,12 @@ STORED_OTHERWISE = {
 }
 # What is typed, by a pattern of the field's label; an integer is a day, counted from today.
 TYPED = {
-    "文書番号": "見本第104号", "メール": "mihon@example.com", "保存期間|保存年限|日数": "5", "費用": "110",
+    "メール": "mihon@example.com", "保存期間|保存年限|日数": "5", "費用": "110",
     "件数・人数": "約100人", "^末日": 400,
     "時.*(から|開始)|開始.*時": "9", "時.*(まで|終了)|終了.*時": "17",
     "日.*(から|初|開始)|初.*日": 7, "日.*(まで|最|終了)|最.*日": 30, "日": 0, "期限": 30,
 }  # fmt: skip
+SERIALS = count(1001)  # each document needs a number of its own
 VISITS = 6  # a stored release may follow a letter through its approval
 PAGES = 20  # each question that is served unanswered is refused once
 
@@ -514,6 +515,8 @@ def answer(field):
         return next(filter(None, field.value_options))
     if field.get("type") in ("radio", "checkbox"):
         return field.get("value", "on")
+    if "文書番号" in label_of(field):
+        return f"見本第{next(SERIALS)}号"
     text = next((text for pattern, text in TYPED.items() if re.search(pattern, label_of(field))), "見本")
     return str(timezone.localdate() + timedelta(days=text)) if isinstance(text, int) else text
 

@@ -19,7 +19,7 @@ from nerima_core.history.write_context import SYSTEM
 from tests.disclosures import letters
 from tests.disclosures.factories import PERSON
 from tests.disclosures.redaction.records import NAME, browser, finished, fresh, press
-from tests.disclosures.redaction.test_withheld_names import TELLING, an_original, entitled, title_boxes
+from tests.disclosures.redaction.test_withheld_names import TELLING, an_original, decision_page, entitled, title_boxes
 from tests.disclosures.steps import ON, TITLE, decided
 from tests.dispatches.desk import dispatch_of
 from tests.wards import shared
@@ -119,6 +119,6 @@ def test_the_caution_about_a_title_is_still_shown_at_the_sending(built):
 def test_a_name_in_a_title_is_pointed_out_although_no_original_holds_it(built):
     case = entitled(built.document, f"高橋花子様と{PERSON['name']}様の面談記録")
     caution = "氏名や学校名と思われる語（高橋花子様）"
-    (label,) = title_boxes(browser(built.maker).get(case.get_absolute_url())).values()
+    (label,) = title_boxes(decision_page(browser(built.maker), case)).values()
     letter = letters.drafted(decided(case, "partial").case, paper_day=ON)
     assert (caution in label, caution in "".join(warnings_of(letter, decrypt_letter(letter)))) == (True, True)

@@ -73,6 +73,12 @@ def entitled(document, title):
     return fresh(document).case
 
 
+def decision_page(office, case):
+    """Open the decision's form, which the request's page lists after the copy."""
+    (step,) = [step for step in office.get(case.get_absolute_url()).context["steps"] if step.title == "決定"]
+    return office.get(step.button.url)
+
+
 def title_boxes(page):
     """Return the label of each box by its value. None is ticked."""
     boxes = html.fromstring(page.text).xpath("//input[@name='checked_titles'][not(@checked)]")
@@ -83,7 +89,7 @@ def test_the_officer_confirms_each_title_beside_the_names_of_its_original(built)
     papers.choose()
     papers.office()
     case, office = entitled(built.document, TELLING), browser(built.maker)
-    page = office.get(case.get_absolute_url())
+    page = decision_page(office, case)
     ((key, label),) = title_boxes(page).items()
     assert f"件名に「{NAME}」" in label
     action, served = desk_form(page)

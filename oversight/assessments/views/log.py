@@ -61,7 +61,7 @@ class AssessedWorkListView(ListView):
         return by_urgency(self.apply_filters(self.everything(), without=["reviewed"]), self.day)
 
     def filter_q(self, rows: list[Standing], text: str) -> list[Standing]:
-        """With `reviewed`, also match the name that the year's 運用状況 prints."""
+        """Return the rows whose name matches, or whose name in the `reviewed` year's annual report does."""
         reviews = reviews_of(int(self.values["reviewed"])) if "reviewed" in self.values else ()
         printed = {review.work_id for review in reviews if has_words(text, review.printed_name)}
         return [row for row in rows if row.work.pk in printed or has_words(text, row.work.name)]

@@ -3,8 +3,7 @@
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass
-from itertools import pairwise
-from os.path import commonprefix
+from itertools import pairwise, takewhile
 from typing import Literal
 
 from nerima_core.printing.text_diff import compare
@@ -87,7 +86,8 @@ def _pieces(edit: _Edit) -> Iterator[DiffSegment]:
 def _shared_word(first: str, second: str) -> str:
     if first == second:  # the word has moved to another group
         return ""
-    shared = commonprefix([first, second])  # noqa: RUF071  (letters, not a path)
+    equal_pairs = takewhile(lambda pair: pair[0] == pair[1], zip(first, second, strict=False))
+    shared = "".join(letter for letter, _ in equal_pairs)
     return shared if len(shared) >= _SHORTEST_WORD and _KANJI.fullmatch(first + second) else ""
 
 

@@ -6,7 +6,7 @@ from datetime import date
 from pathlib import Path
 
 import pytest
-from django.core.management import call_command
+from django.core.management import CommandError, call_command
 from django.db import connection, transaction
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
@@ -15,11 +15,10 @@ from nerima_core.common.tables.writer import csv_bytes
 from nerima_core.exchange import importing, registers
 from nerima_core.exchange.cells import UnknownValueError
 from nerima_core.exchange.drafts import Draft
+from nerima_core.exchange.models import ImportRun
 from nerima_core.exchange.options import Options
-from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
-from registry.records.contracts.services.partners import save_partners
 from registry.records.importing.services import completion
 from registry.records.models import (
     LinkageVersion,
@@ -32,7 +31,9 @@ from registry.records.register.services import amending
 from registry.records.search import VERSIONS
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUTSOURCING
 from tests.exchange.test_import_command import run
+from tests.exchange.test_import_register import upload
 from tests.organization.factories import DepartmentFactory, person
+from tests.records import factories
 from tests.records.factories import carry_on, change_of, proposal_in
 from tests.registry.factories import registered_activity
 from tests.wards import shared
@@ -264,17 +265,34 @@ def test_partners_are_merged_by_name_and_renamed_by_id():
     assert outcomes(bring("partners", header, *rows)) == ["same"] * 3
 
 
-def test_an_import_that_renames_a_partner_names_its_sheets_and_is_the_offices_alone(section):
+def test_an_import_that_renames_a_partner_names_its_sheets(section):
     bring("outsourcings", HEADER, ROW)
     partner = Partner.objects.get()
     header = ["管理番号", "名称", "旧名称"]
-    with rolled_back():
-        remarks = notes(bring("partners", header, [str(partner.pk), "見本ホールディングス", partner.name]))
+    remarks = notes(bring("partners", header, [str(partner.pk), "見本ホールディングス", partner.name]))
     assert all(words in remarks for words in ("見本印刷株式会社", "見本ホールディングス", "収納課の外部委託"))
-    partner.name = "見本ホールディングス"
+
+
+def test_an_administrator_cannot_change_a_partners_address_by_an_import(tmp_path):
+    bring("partners", ["名称", "住所"], ["見本印刷株式会社", "見本町1-1"])
+    table = tmp_path / "a.csv"
+    table.write_text("名称,住所\n見本印刷株式会社,別町2-2\n")
     admin = person(Role.ADMIN)
-    with nothing_written(), pytest.raises(DomainError, match="情報公開課が変更します"):
-        save_partners([partner], actor=admin, action="import_register", reason="a.csv")
+    with nothing_written(), pytest.raises(CommandError, match="「相手方の名称・住所の変更」はできません"):
+        call_command("import_register", "partners", str(table), "--as", admin.username, stdout=io.StringIO())
+
+
+def test_the_preview_of_a_renaming_shows_a_departments_draft_to_the_office_alone(client):
+    bring("partners", ["名称"], ["見本印刷株式会社"])
+    partner = Partner.objects.get()
+    factories.draft(OUTSOURCING, partner_name=partner.name, subject="検討中の封入")
+    table = f"管理番号,名称,旧名称\n{partner.pk},見本ホールディングス,{partner.name}\n".encode()
+    client.force_login(person(Role.OFFICE))
+    upload(client, table, "a.csv", code="partners")
+    url = ImportRun.objects.get().get_absolute_url()
+    assert "検討中の封入" in client.get(url).text
+    client.force_login(person(Role.ADMIN))
+    assert "検討中の封入" not in client.get(url).text
 
 
 def test_a_partner_with_a_similar_name_is_offered_for_matching():

@@ -75,7 +75,7 @@ RECORDS = {
         caution=irreversible_actions.REMOVED,
     ),
     "edit_partner": Rule("相手方の編集", {Role.CLERK: ward(), Role.HEAD: ward(), Role.OFFICE: ward()}, only=EDITS),
-    # Checked within `create_partner` and `edit_partner`, because all departments share a partner's names and address.
+    # Checked when a partner is created, edited or imported, because all departments share its names and address.
     "rename_partner": Rule("相手方の名称・住所の変更", {Role.OFFICE: ward(), Role.SYSTEM: ward()}, only=EDITS),
     "criterion_list": page("審議会事前一括承認基準", only=READS),
     "view_proposal": Rule("案件の閲覧", _SEE_PROPOSAL, only=READS),

@@ -15,6 +15,7 @@ RECORD_RESOURCES: dict[str, type[RecordResource]] = {
 
 def register_resources() -> None:
     """Register the partner and record tables at start-up, in the order in which a municipality imports them."""
-    registers.register(registers.Register("partners", "相手方", PartnerResource, "partner_list"))
+    # The table changes names and addresses, and its preview lists the departments' drafts that name a partner.
+    registers.register(registers.Register("partners", "相手方", PartnerResource, "partner_list", also="rename_partner"))
     for code, resource in RECORD_RESOURCES.items():
         registers.register(registers.Register(code, resource.kind.short, resource, resource.kind.list_page))

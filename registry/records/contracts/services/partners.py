@@ -8,10 +8,8 @@ from uuid import uuid4
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from nerima_core.common.municipality import localize
 from nerima_core.common.row_fields import date_in
 from nerima_core.history.bulk import create_all_as, save_all_as
-from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
 from nerima_core.organization.locks import lock_and_authorize
@@ -93,10 +91,6 @@ def save_partners(rows: Sequence[Partner], *, actor: Actor, action: str, reason:
     """Write validated partners, new and stored ones, in bulk; the caller has checked the permission."""
     new, stored = [row for row in rows if row.pk is None], [row for row in rows if row.pk is not None]
     before = {row.pk: row for row in Partner.objects.filter(pk__in=[row.pk for row in stored])}
-    renamed = [row for row in stored if row.name != before[row.pk].name]
-    if renamed and not rules.is_granted(actor, "rename_partner"):
-        refusal = localize("相手方の名称は、情報公開課が変更します。つぎの相手方の行を除いて、取り込み直してください：")
-        raise DomainError(refusal + before[renamed[0].pk].name)
     for row in stored:
         row.lock += 1
     save_all_as(stored, actor, action=action, reason=reason)

@@ -27,7 +27,7 @@ def paper_text(changes: Sequence[Change], conditions: Sequence[str], user: User)
     A paper leaves the office, so it omits what the public register withholds (法第75条第3項) or exempts for
     secrecy, the values of internal custom fields, and the words that a correction removed.
     """
-    descriptions = describe(changes, user)
+    descriptions = describe(changes, user, is_outgoing=True)
     unpublished = Q(is_withheld=True) | ~Q(withheld_parts=[]) | ~Q(exclusions=[])
     versions = PersonalFileVersion.objects.filter(unpublished).exclude(valid_from=None)
     rows = list(versions.values_list("file", "is_withheld", "withheld_parts", "exclusions"))

@@ -3,6 +3,7 @@
 from dataclasses import replace
 from datetime import date, datetime
 from types import SimpleNamespace
+from uuid import uuid4
 
 import pytest
 from django.db import connection
@@ -10,9 +11,10 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
 
+from councils.agenda.register_changes import paper_text
 from councils.models import MeetingPaper
 from nerima_core.history.result_cache import ResultCache
-from nerima_core.history.write_context import SYSTEM
+from nerima_core.history.write_context import SYSTEM, request_id
 from nerima_core.organization import rules
 from nerima_core.organization.models import Role
 from nerima_core.organization.permissions.grants import own
@@ -21,6 +23,8 @@ from registry.activities import services
 from registry.activities.corrections import correct_activity
 from registry.activities.transfers.services import transfer_activity
 from registry.records.register.services import amending, record_ends
+from registry.records.register_changes.events import changes_for
+from registry.records.register_changes.periods import Period
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from registry.records.states import Route, Status
 from tests.councils.factories import TermFactory, meeting_of
@@ -251,6 +255,19 @@ def test_the_list_becomes_a_paper_that_keeps_its_text_and_leaves_out_what_is_wit
     assert "給付金" not in paper.text
     changed_file(registered_file(ward.tax, date(2021, 4, 1)), date(2022, 6, 1), scope="区民")
     assert MeetingPaper.objects.get(pk=paper.pk).text == paper.text
+
+
+def test_the_paper_leaves_out_words_that_a_later_correction_removed(ward):
+    for media in ("山田太郎の申請書", "申請書"):
+        ward.activity.refresh_from_db()
+        with request_id(uuid4().hex):
+            correct_activity(
+                ward.activity, values={"media": media}, lock=ward.activity.lock, reason="誤記", actor=SYSTEM
+            )
+    today, officer = timezone.localdate(), person(Role.OFFICE)
+    changes = changes_for(officer, Period(today, today), with_corrections=True)
+    text = paper_text(changes, [], officer)
+    assert ("正誤（2件）" in text, "：申請書" in text, "山田" in text) == (True, True, False)
 
 
 @pytest.mark.parametrize("query", ["?year=1999", "?year=2022&f.区分=なし"])

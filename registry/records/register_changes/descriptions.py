@@ -2,7 +2,6 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import replace
 from datetime import timedelta
 from functools import partial
 
@@ -27,10 +26,13 @@ NOT_SHOWN = "（非表示）"
 _OF_PAGES = ResultCache[Descriptions](room=256)
 
 
-def describe(changes: Sequence[Change], user: User, *, is_cached: bool = False) -> Descriptions:
+def describe(
+    changes: Sequence[Change], user: User, *, is_cached: bool = False, is_outgoing: bool = False
+) -> Descriptions:
     """Return what each change altered, as far as the user may read it. The number of queries has a fixed limit.
 
-    Pass `is_cached` for the rows of one page.
+    Pass `is_cached` for the rows of one page. Pass `is_outgoing` for a text that leaves the office: a correction's new
+    value is then hidden if a later correction has replaced it.
     """
     by_register = defaultdict(list)
     for change in changes:
@@ -38,14 +40,16 @@ def describe(changes: Sequence[Change], user: User, *, is_cached: bool = False) 
     trail: Trail = {}
     descriptions: Descriptions = {}
     for register, own in by_register.items():
-        read = partial(_describe_register, register, own, user)
-        descriptions |= _OF_PAGES.get((tuple(own), rules.reach(user)), read, trail) if is_cached else read()
+        read = partial(_describe_register, register, own, user, is_outgoing=is_outgoing)
+        key = (tuple(own), rules.reach(user), is_outgoing)
+        descriptions |= _OF_PAGES.get(key, read, trail) if is_cached else read()
     return descriptions
 
 
-def _describe_register(register: Register, changes: Sequence[Change], user: User) -> Descriptions:
+def _describe_register(register: Register, changes: Sequence[Change], user: User, *, is_outgoing: bool) -> Descriptions:
     descriptions = _compare_versions(register, [change for change in changes if change.former_version])
-    descriptions |= _describe_corrections(register, [change for change in changes if change.writes], user)
+    corrections = [change for change in changes if change.writes]
+    descriptions |= _describe_corrections(register, corrections, user, is_outgoing=is_outgoing)
     descriptions |= _describe_ends(register, [change for change in changes if change.event == Event.ENDED], user)
     for change in changes:
         if change.event == Event.NEW:
@@ -93,7 +97,9 @@ def _compare_versions(register: Register, changes: Sequence[Change]) -> Descript
     return descriptions
 
 
-def _describe_corrections(register: Register, changes: Sequence[Change], user: User) -> Descriptions:
+def _describe_corrections(
+    register: Register, changes: Sequence[Change], user: User, *, is_outgoing: bool
+) -> Descriptions:
     """Compare each corrected version with its history row before, and hide the removed words where need be."""
     if not changes:
         return {}
@@ -104,13 +110,20 @@ def _describe_corrections(register: Register, changes: Sequence[Change], user: U
     previous = dict(written.values_list("history_id", Subquery(earlier.values("history_id")[:1])))
     states = history.filter(history_id__in={*previous, *filter(None, previous.values())})
     rows = {row["history_id"]: row for row in states.values("history_id", "id", "action_label", *labels)}
-    readable = _with_readable_history(register, {row["id"] for row in rows.values()}, user)
+    keys = {row["id"] for row in rows.values()}
+    readable = _with_readable_history(register, keys, user)
+    restricted = register.rows.filter(pk__in=keys if is_outgoing else keys - readable)
+    current = {row["pk"]: row for row in restricted.values("pk", *labels)}
     descriptions = {}
     for change in changes:
         found = []
         for write in filter(previous.get, change.writes):
-            for difference in _differences(register, labels, rows[previous[write]], rows[write]):
-                found.append(difference if rows[write]["id"] in readable else replace(difference, before=NOT_SHOWN))
+            row = rows[write]
+            replaced = {later.label for later in _differences(register, labels, row, current.get(row["id"], row))}
+            for difference in _differences(register, labels, rows[previous[write]], row):
+                before = difference.before if row["id"] in readable else NOT_SHOWN
+                after = NOT_SHOWN if difference.label in replaced else difference.after
+                found.append(Difference(difference.label, before, after))
         # A correction of rows in another table, such as an activity's forms, is only named.
         descriptions[change] = list(dict.fromkeys(found)) or [
             Difference(rows[change.writes[0]]["action_label"], "", "")

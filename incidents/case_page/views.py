@@ -21,6 +21,7 @@ from incidents.cases.steps import IncidentProgress
 from incidents.cases.views.answering import INCIDENTS
 from incidents.cases.views.case import case_context, explanation_url_if_next
 from incidents.duties.steps import judgement_url
+from incidents.duties.views.duties import AnswerDutiesView
 from incidents.external_documents.views import WritePaperView
 from incidents.models import LEAK_REPORTS, AccountVersion, IncidentDepartment, Statement, StatementKind, TimelineEvent
 from incidents.statements.checks import missing_parts
@@ -192,7 +193,9 @@ class IncidentCasePage(CasePage[Statement]):
         if self.asked not in (None, row) or not rules.may(self.request.user, "accept_incident"):
             return None
         if name == "accept_incident" and facts_decide(self.progress.duties) and not earlier_day(self.case):
-            return self.step_at(judgement_url(self.case, self.progress.duties), AcceptAndJudgeView)
+            # The step keeps the route of the acceptance, which rejects a page that is out of date.
+            query = Route.of(judgement_url(self.case, self.progress.duties)).query
+            return self.step_at(f"{button.url}?{query}", AcceptAndJudgeView)
         if name == "draft_statement" and button.post:
             kind, law = str(button.fields["kind"]), str(button.fields["law"])
             row = compose_statement(self.case, kind=kind, law=law, paper_day=self.progress.duties.day)
@@ -226,7 +229,7 @@ class IncidentCasePage(CasePage[Statement]):
         context = self.context | {
             "bends": list(self.bends(OTHER_ACTIONS, self.context)),
             "is_closing": step and step.url_name == "close_incident",
-            "is_judging": step and step.url_name == "answer_duties",
+            "is_judging": isinstance(step, AnswerDutiesView),
             "statement": row,
             "paper": row and (shown.get("fragment") or _sheet(row)),
             "offers_change": not isinstance(step, DraftEditor) and self.may_issue,

@@ -4,15 +4,18 @@ from datetime import timedelta
 
 import pytest
 from django.urls import reverse
+from lxml import html
 
 from incidents.duties.standing import duties_of
 from incidents.models import Incident, Statement, StatementKind
-from incidents.timeline.services import send_new_facts
-from nerima_core.common.wareki import format_date
+from incidents.timeline.chronicle_reading import Line
+from incidents.timeline.services import edit_timeline, send_new_facts
+from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.dispatches.models import Approval
 from nerima_core.organization.models import Role
 from nerima_core.web.step_rows import arrange
 from tests.dispatches import desk as approval
+from tests.ending import end_transaction
 from tests.incidents.desk_user import DeskUser
 from tests.incidents.factories import confirmed, edited, reported, sent
 from tests.incidents.pages import boxes, signed_in
@@ -23,6 +26,7 @@ from tests.incidents.test_steps import CLEAR, listed, step
 from tests.organization.factories import person
 from tests.upgrade.finishing import words
 from tests.wards import shared
+from tests.writes import nothing_written
 
 pytestmark = pytest.mark.django_db
 
@@ -60,6 +64,21 @@ def test_an_incident_whose_facts_decide_its_duties_is_accepted_with_that_answer(
     assert (Incident.objects.get().receipt_serial, step(office, incident).button.label) == (1, "速報を作成")
     unclear = reported(figures="150名分", occurred_on=day, noticed_on=day)
     assert [words(button) for button in opened(office, unclear).find_class("btn-p")] == ["受付"]
+
+
+def test_accepting_with_the_duties_is_refused_until_the_office_has_seen_a_new_line_of_the_timeline(people):
+    office, day = people[0], str(TODAY)
+    incident = reported(figures="150名分", occurred_on=day, noticed_on=day, **CLEAR)
+    end_transaction()
+    shown = opened(office, incident)
+    clerk = person(Role.CLERK, incident.department)
+    edit_timeline(incident, lines=[Line(PartialDate.of(TODAY), "", "盗難のおそれがあると判明")], actor=clerk)
+    end_transaction()
+    with nothing_written():
+        refused = send(office, shown, "受付して判定を確定")
+    assert (refused.status_code, "盗難のおそれがあると判明" in refused.text) == (409, True)
+    assert send(office, html.fromstring(refused.text), "受付して判定を確定").status_code == 303
+    assert Incident.objects.get().receipt_serial == 1
 
 
 def test_an_approved_report_is_recorded_in_one_step_which_leads_on_to_the_explanation(people):

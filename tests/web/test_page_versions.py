@@ -11,7 +11,9 @@ from django.conf import settings
 from django.urls import get_resolver, reverse
 from django.utils import timezone
 
+from incidents.cases.services.reporting import accept_incident
 from incidents.cases.views.case import AcceptIncidentView
+from incidents.models import YearlyTable
 from nerima_core.history.page_tokens import FIELD
 from nerima_core.history.related_objects import Relation
 from nerima_core.history.write_context import SYSTEM
@@ -37,6 +39,7 @@ from tests.incidents.pages import boxes
 from tests.organization.factories import person
 from tests.records.factories import proposal_in, the_record
 from tests.registry.factories import submitted_activity
+from tests.reports import factories as reports
 from tests.seeds import seed_layouts
 from tests.writes import nothing_written
 
@@ -222,6 +225,19 @@ class TestStalePosts:
         incidents.edited(incident, figures="2名分", title="紛失")
         monkeypatch.setattr(AcceptIncidentView, "check_version", lambda view: None)  # as if it had come too early
         assert differences(refusal(office, url, seen))["事故　件名"] == ("誤送付", "紛失")
+
+    def test_the_annual_report_does_not_publish_an_incident_that_was_reworded_since(self):
+        reports.layouts()
+        incident = accept_incident(incidents.reported(occurred_on="R6.5.1"), actor=SYSTEM)
+        confirmed(incident, state="")
+        office, url = browser(person(Role.OFFICE)), reverse("issue_annual_report", args=[2024])
+        seen = opened(office, url)
+        confirmed(incident, state="", summary="通知書を別の世帯に送付しました。")
+        typed = {"lock": 0, "issuing": "print"}
+        response = refusal(office, url, typed | seen)
+        assert "通知書を別の世帯に送付しました。" in [after for _, after in differences(response).values()]
+        assert office.post(url, typed | version_in(response, url)).status_code == 303
+        assert YearlyTable.objects.of_year(2024).issued_on
 
     def test_a_part_that_was_added_is_shown(self):
         audits.eight_items()

@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from functools import partial
 from typing import Any
 
+from django.db.models import Model
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
@@ -12,7 +13,7 @@ from django.utils import timezone
 from django.utils.functional import cached_property
 from django.views.decorators.http import require_GET
 
-from incidents.models import IncidentKind
+from incidents.models import Incident, IncidentKind, YearlyTable
 from nerima_core.common import charts, fiscal_year, list_exports
 from nerima_core.common.chart_tables import exported_label
 from nerima_core.common.list_exports import Export
@@ -202,6 +203,13 @@ class IssueAnnualReportView(IssueMixin, ReportFormView):
 
     def get_initial(self) -> dict[str, Any]:
         return {"issued_on": self.today, "lock": self.object.lock}
+
+    def get_shown_rows(self) -> list[Model]:
+        """Return the report and, if issuing it also publishes the yearly table of incidents, that table's rows."""
+        table = YearlyTable.objects.of_year(self.kwargs["year"])
+        if table.issued_on:
+            return [self.object]
+        return [self.object, table, *Incident.objects.occurred_in(table.fiscal_year).only("pk")]
 
     @cached_property
     def preparation(self) -> Preparation:

@@ -1,11 +1,14 @@
 """The auditor's search and files give the entry that was asked for, who approved it, and why it changed."""
 
 from datetime import date, timedelta
+from importlib import import_module
 from io import BytesIO
 from uuid import uuid4
 from zipfile import ZipFile
 
 import pytest
+from django.apps import apps
+from django.db import connection
 from django.urls import reverse
 from django.utils import timezone
 
@@ -17,6 +20,7 @@ from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from nerima_core.organization.staffing import stand_in
 from oversight.audits.change_search.operations import Operation
 from oversight.audits.models import IndexedChange
+from oversight.audits.trail.indexing import complete
 from registry.records.proposals.services import drafting, steps
 from registry.records.sheets.kinds import LINKAGE
 from tests.audits.factories import found
@@ -125,6 +129,27 @@ def test_a_deputys_approval_says_so_wherever_it_is_shown(auditor):
     assert "課長一郎の代理" in evidence(auditor, sheet)[1]
     assert DEPUTY in approval_lines(proposal, hands_on=["request_approval"], approves="approve_proposal")[1][1]
     assert f"{DEPUTY}が承認" in auditor.get(proposal.get_absolute_url()).text
+
+
+@pytest.mark.both_engines
+def test_the_upgrade_marks_the_same_changes_as_a_deputys_that_the_index_marks():
+    department, today = DepartmentFactory(), timezone.localdate()
+    days = {"valid_from": today, "last_day": today + timedelta(days=1)}
+    deputy = person(Role.CLERK, department)
+    for name in ("課長 一郎", "ジョン・スミス（旧姓 見本）"):
+        head = person(Role.HEAD, department, name)
+        stand_in(head.assignments.get(), deputy=deputy, actor=SYSTEM, reason="休暇", **days)
+    activity = registered_activity(department)
+    for actor, action in ((deputy, "approve_activity"), (deputy, "edit_activity"), (head, "approve_activity")):
+        activity.save_as(User.objects.get(pk=actor.pk), action=action, reason="承認（課長の代理）")
+    end_transaction()
+    complete()
+    notes = IndexedChange.objects.exclude(deputy_note=None).values_list("pk", "deputy_note")
+    indexed = dict(notes.all())
+    assert list(indexed.values()) == ["課長 一郎、ジョン・スミス（旧姓 見本）の代理"]
+    IndexedChange.objects.update(deputy_note=None)
+    import_module("oversight.audits.migrations.0010_deputies").note_deputies(apps, connection.schema_editor())
+    assert dict(notes.all()) == indexed
 
 
 def test_the_evidence_gives_a_change_its_reason_and_no_internal_field(auditor):

@@ -12,6 +12,7 @@ from django_tasks_db.models import DBTaskResult
 from lxml import html
 from openpyxl import Workbook
 
+from councils.agenda.presenter_matching import PresenterMatcher
 from councils.agenda.services.agenda import add_block, add_item, remove_agenda_item
 from councils.agenda.services.carry_overs import add_carried_items
 from councils.meetings.services.attendance import record_all_present
@@ -451,7 +452,7 @@ def drafted_minutes():
     officer = user("kokai-tanto")
     meeting = meeting_of(Term.objects.latest("pk"), TODAY, place="見本会議室", starts_at=time(0, 0))
     block = add_block(meeting, kind=BlockKind.REPORT, actor=officer)
-    item = add_item(block, title="研修の実施について（見本）", presenter="収納課", actor=officer)
+    item = add_item(block, title="研修の実施について（見本）", departments=[department()], actor=officer)
     open_meeting(meeting, actor=officer)
     record_all_present(meeting, actor=officer)
     settle_items(meeting, [item], result="reported", method="none", actor=officer)
@@ -656,7 +657,7 @@ def held_upload():
     officer = user("kokai-tanto")
     meeting = meeting_of(Term.objects.latest("pk"), TODAY + timedelta(days=75), place="見本会議室")
     block = add_block(meeting, kind=BlockKind.REPORT, actor=officer)
-    item = add_item(block, title="点検の結果について（見本）", presenter="収納課", actor=officer)
+    item = add_item(block, title="点検の結果について（見本）", departments=[department()], actor=officer)
     path = OUTSIDE / "hidden-layer.pdf"
     paper = add_paper(
         item, title="点検の結果（見本）", content=path.read_bytes(), file_name=path.name, is_ready=True, actor=officer
@@ -738,12 +739,16 @@ def hold(meeting, items, result):
 
 
 def add_presented_items(block, subject):
-    """Add an item for each way of typing 説明担当課. Only the first is open."""
+    """Add an item for each way of typing 説明担当課, linked as an upgrade links it. Only the first is open."""
     items = []
+    matcher = PresenterMatcher()
     for number, presenter in enumerate(finishing.PRESENTERS, start=1):
         closed = {"is_public": False, "closed_ground": "個人に関する情報を含むため（見本）"} if items else {}
         title = f"{subject}その{number}について（見本）"
-        items.append(add_item(block, title=title, presenter=presenter, **closed, actor=user("kokai-tanto")))
+        linked = matcher.match(presenter, block.meeting.held_on, is_closed=bool(closed))
+        items.append(
+            add_item(block, title=title, presenter=presenter, presenters=linked, **closed, actor=user("kokai-tanto"))
+        )
     return items
 
 
@@ -764,7 +769,7 @@ def carried_items():
     officer = user("kokai-tanto")
 
     def add(block, title):
-        return add_item(block, title=title, presenter="収納課", actor=officer)
+        return add_item(block, title=title, departments=[department()], actor=officer)
 
     held = report_block(TODAY, starts_at=time(0, 0))
     carried = add(held, finishing.CARRIED)

@@ -278,7 +278,8 @@ class MeetingSteps:
 
     def _replies(self) -> Step:
         title, meeting, page = "書面の回答の記録・開会", self.meeting, self._url("meeting_attendance")
-        count, links = members_present(meeting, None), [StepLink("書面の回答", page)]
+        count = members_present(meeting, None)
+        links = [StepLink("書面の回答", page)]
         note = f"期限内の回答{count}人"
         if self.has_opened and (count or self.is_closed):
             return Step(title, done=True, note=note, links=links)

@@ -46,7 +46,8 @@ def is_outdated(packet: Distribution) -> bool:
         return False
     if not meeting.is_public and _was_made_for_observers(packet):
         return True
-    agendas, rest = [agenda.values(meeting)], _contents_after_agenda(meeting)
+    agendas = [agenda.values(meeting)]
+    rest = _contents_after_agenda(meeting)
     if meeting.status == MeetingStatus.OPEN:  # Opening a meeting that has no start time sets it to the current time.
         agendas.append({**agendas[0], "starts": ""})
     return all(_digest(one, rest) != packet.source_digest for one in agendas)

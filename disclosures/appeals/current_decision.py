@@ -127,7 +127,8 @@ def _as_ruled(outcome: Outcome, on: date) -> Decision:
     latest: dict[int | None, Decision] = {}
     for appeal in _overturning_appeals(outcome):
         if appeal.ruled_on and appeal.ruled_on <= on:
-            before, after = latest.get(appeal.organ_id, decision), _decision_after_ruling(outcome, appeal, on)
+            before = latest.get(appeal.organ_id, decision)
+            after = _decision_after_ruling(outcome, appeal, on)
             # The requester's win does not lift the suspension from a third party's win; only a notified decision does.
             latest[appeal.organ_id] = before if before.is_suspended and after.told_on is None else after
     if not latest:

@@ -89,7 +89,8 @@ def required_notices(party: AppealParty) -> dict[str, date]:
     """Return the notices that the party must get, sent or not, as a dict from date field name to
     earliest sending day.
     """
-    appeal, found = party.appeal, _hearing_notices(party) | _stay_notices(party)
+    appeal = party.appeal
+    found = _hearing_notices(party) | _stay_notices(party)
     if (
         appeal.consulted_on
         and appeal.case.regime == Regime.ACT

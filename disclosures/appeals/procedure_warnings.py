@@ -97,7 +97,8 @@ def last_day_of_hearing(appeal: Appeal) -> date:
 
 def pending_hearing_matters(appeal: Appeal, on: date) -> list[str]:
     """Return a sentence for each matter that is still pending in the appeal's hearing on the day `on`."""
-    events, found = prefetches.of(appeal, "appeal_events"), []
+    events = prefetches.of(appeal, "appeal_events")
+    found = []
     if open_stay_application(appeal):
         found.append("執行停止の申立てに対する決定をしていません（行政不服審査法第25条第7項）。")
     if (order := open_order(events)) and order.due_on:

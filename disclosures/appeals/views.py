@@ -103,10 +103,8 @@ def appeals_shown(case: DisclosureRequest, *, reads: bool) -> list[ShownAppeal]:
         ]
         events = [(one, opened(one, "note", reads=reads)) for one in prefetches.of(row, "appeal_events")]
         claim, summary = (opened(row, name, reads=reads) for name in ("claim", "report_summary"))
-        advised, decision = (
-            part_rulings.disclosed_part_names(row, part_rulings.REPORTED) if reads else [],
-            _decision(row, reads=reads),
-        )
+        advised = part_rulings.disclosed_part_names(row, part_rulings.REPORTED) if reads else []
+        decision = _decision(row, reads=reads)
         found.append(ShownAppeal(row, claim, shown, earliest, warnings, events, summary, advised, decision))
     return found
 

@@ -201,12 +201,14 @@ class LetterStep(FormStep):
 
     def _preview(self, letter: Letter) -> dict[str, object]:
         note_visit(self.case, purpose=f"{letter.get_kind_display()}の作成", actor=self.user)
-        rows, gaps = self._rows(letter, self.sent), gaps_to_mend(letter, encrypted_texts.decrypt_letter(letter))
+        rows = self._rows(letter, self.sent)
+        gaps = gaps_to_mend(letter, encrypted_texts.decrypt_letter(letter))
         if rows.is_valid():
             with errors_to_form(rows):
                 apply_edits(letter, **{name: one for name, one in rows.arguments().items() if name != "lock"})
         words = encrypted_texts.decrypt_letter(letter)
-        left, warnings = gaps_to_mend(letter, words), list(letter_warnings.warnings_of(letter, words))
+        left = gaps_to_mend(letter, words)
+        warnings = list(letter_warnings.warnings_of(letter, words))
         warnings += layout_omissions.omission_warnings(LETTERS, letter, {})
         if self.decides and (draft := letter.outcome):
             warnings += decision_cautions.warnings_of(letter.case, draft.kind, draft.decided_on)

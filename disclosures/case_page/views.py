@@ -236,7 +236,8 @@ def _is_being_written(letter: Letter, *, decides: bool) -> bool:
     Otherwise its next step is issuing. The issue page also explains an outdated letter, except for a draft decision,
     whose letter the editor updates.
     """
-    words, standing = decrypt_letter(letter), ApprovalState.of(LETTERS, letter)
+    words = decrypt_letter(letter)
+    standing = ApprovalState.of(LETTERS, letter)
     if why_outdated(letter, words) or (not decides and why_barred(letter.case, letter.kind)):
         return decides
     is_to_submit = (standing.may_submit and not standing.may_record) or letter.stage == Approval.RETURNED

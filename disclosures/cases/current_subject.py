@@ -21,7 +21,9 @@ def current_subject_text(case: DisclosureRequest, until: date = date.max) -> str
         if mended.wording and mended.corrected_on <= until:
             subject, mended_on = mended.opened("wording"), mended.corrected_on
             lines = [f"（{format_date(mended_on)}の補正後の内容）"]
-    for row in prefetches.active_rows(case, "outcomes") if case.status != RequestStatus.WITHDRAWN else ():
+    if case.status == RequestStatus.WITHDRAWN:
+        return "\n".join([subject, *lines])
+    for row in prefetches.active_rows(case, "outcomes"):
         if row.kind == OutcomeKind.WITHDRAWN and row.decided_on <= until:
             remaining, part = row.opened("remaining") if mended_on <= row.decided_on else "", row.opened("part")
             subject, day = remaining or subject, format_date(row.decided_on)

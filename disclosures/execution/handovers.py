@@ -68,7 +68,8 @@ def disclosed_by(outcome: Outcome) -> list[DisclosedDocument]:
     The list is empty once the request is erased. An execution from an earlier release lists no documents, and counts
     for all those of its decision.
     """
-    case, decision = outcome.case, decision_in_force(outcome)
+    case = outcome.case
+    decision = decision_in_force(outcome)
     names = {one: name for one, name in document_names(case).items() if one.outcome_id == outcome.pk}
     if not names or not decision.discloses or case.erased_on:
         return []

@@ -13,7 +13,8 @@ class Placeholder(NamedTuple):
     sample: str = ""
 
 
-_DAY, _LATER = "令和○年○月○日", "令和○年○月○○日"
+_DAY = "令和○年○月○日"
+_LATER = "令和○年○月○○日"
 
 PLACES = {
     "name": Placeholder("宛先の氏名", "見本　花子"),

@@ -116,5 +116,6 @@ def _names_a_document(letter: Letter, texts: dict[str, str]) -> bool:
     """Return whether the letter's texts contain a document's title that the requester did not name in the request."""
     documents = ResponsibleOrgans(letter.case).documents(letter.outcome) if letter.outcome else []
     titles = [alphanumerics(row.opened("title")) for row in documents]
-    asked, written = alphanumerics(texts.get("subject", "")), alphanumerics("".join(texts.values()))
+    asked = alphanumerics(texts.get("subject", ""))
+    written = alphanumerics("".join(texts.values()))
     return any(title in written and title not in asked for title in titles)

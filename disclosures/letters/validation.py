@@ -99,8 +99,10 @@ def _blanks_in_case(letter: Letter, words: Words) -> Iterator[Blocker]:
 
     The blank must be filled in on the disclosure request's page, because the redaction pages use the same reason.
     """
-    sections = {one["key"]: one for one in words["sections"]}
-    for name, key in words.get("fixed", {}).items() if letter.outcome and letter.outcome.is_draft else ():
+    if not (letter.outcome and letter.outcome.is_draft):
+        return
+    sections = {section["key"]: section for section in words["sections"]}
+    for name, key in words.get("fixed", {}).items():
         lines = words[FACTS][name][1].splitlines() if name in _FROM_PHRASES else []
         if any(is_unfilled(line.rpartition(BAR)[2]) for line in lines):
             problem = "文例に未記入の箇所があります。請求のページの「理由」に入力してください"
@@ -127,7 +129,8 @@ def _wrong_issuer(letter: Letter, words: Words) -> Iterator[Blocker]:
 
     Drafts of an earlier release record no organ, and are skipped.
     """
-    name, written = organ_name(letter.organ), alphanumerics(words["issuer"])
+    name = organ_name(letter.organ)
+    written = alphanumerics(words["issuer"])
     if not letter.layout_code or alphanumerics(name) in written:
         return
     if alphanumerics(signature(letter.organ, letter.paper_day).split("　")[0]) not in written:

@@ -222,7 +222,8 @@ class IncidentCasePage(CasePage[Statement]):
         return self.step_at(url, CompleteStatementView if row.law else WritePaperView, object=row, creates=not row.pk)
 
     def page_context(self, steps: list[Step], shown: dict[str, Any]) -> dict[str, Any]:
-        now, step = current_step(steps), shown.get("view")
+        now = current_step(steps)
+        step = shown.get("view")
         row = shown.get("statement", now and now.paper)
         if not shown:
             row = self.asked or row or next((one for one in self.papers if one.stage == Approval.REQUESTED), None)

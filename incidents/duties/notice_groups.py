@@ -126,7 +126,8 @@ def groups_of(
     `is_bounded`: the count has an upper limit, so the duty can be met by numbers alone.
     `unaffected`: how many persons need no new notice, because the data items added later do not concern them.
     """
-    total, groups = now.counts.get(PERSONS), NoticeGroups()
+    total = now.counts.get(PERSONS)
+    groups = NoticeGroups()
     is_numbered = any(one.reach == EXCUSED and one.recipients for one in entries)
     for one in entries:
         # An entry covers at most the persons counted at its time. If it used another unit that has not grown since, it

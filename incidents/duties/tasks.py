@@ -115,7 +115,8 @@ class ReportsOwed(TaskSource):
         """
         for deadline in row.deadlines:
             label = f"{deadline.label}{'' if row.duties.running else '（判定待ち）'}"
-            title, outside = f"{label}：{row.incident}", f"{label}：{row.incident.outside_name}"
+            title = f"{label}：{row.incident}"
+            outside = f"{label}：{row.incident.outside_name}"
             fields = {"part": f"{deadline.law} {deadline.kind}", "is_guideline": deadline.is_guideline}
             yield from self.entry(row.incident, day=deadline.last, title=title, outside_title=outside, **fields)
 

@@ -217,7 +217,8 @@ def normalize_submitted_texts(form: forms.BaseForm) -> None:
         sent = form.data.get(key := form.add_prefix(name))
         if not isinstance(sent, str) or not isinstance(field.widget, forms.TextInput | forms.Textarea):
             continue
-        text, stored = strip_invisible(sent), form.get_initial_for_field(field, name)
+        text = strip_invisible(sent)
+        stored = form.get_initial_for_field(field, name)
         if isinstance(field.widget, forms.TextInput):
             text = text.replace("\n", " ")
         if (

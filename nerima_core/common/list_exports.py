@@ -200,7 +200,8 @@ def export_response(request: HttpRequest, export: Export, rows: QuerySet) -> Htt
     would lose characters, return a warning page (200) first. If a text is too long for Excel, or the table too large
     for a PDF, return an error page (422).
     """
-    wanted, whole = requested_format(request), _whole(request)
+    wanted = requested_format(request)
+    whole = _whole(request)
     if whole is not None and request.GET.get("items") == ALL_ITEMS:
         columns, cells = whole(rows)
         export = replace(export, columns=columns, rows=cells, part="すべての項目")

@@ -120,7 +120,8 @@ def near_duplicate_questions(
         (draft, name, own) for draft, name, own in names if will_be_stored(draft, column.label) and own not in stored
     ]
     listed = {own for _, _, own in names} if is_list and new else set()
-    twins, found = NearDuplicateIndex(bare, of_persons=column.kind is ValueKind.PERSON), dict[str, str]()
+    twins = NearDuplicateIndex(bare, of_persons=column.kind is ValueKind.PERSON)
+    found = dict[str, str]()
     for own, name in stored.items() if new else ():
         twins.add(name, with_slips=own not in listed)
     for draft, name, own in new:

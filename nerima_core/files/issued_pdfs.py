@@ -29,7 +29,8 @@ from nerima_core.printing import document_info, output, sheets
 from nerima_core.printing.errors import MissingGlyphs
 
 ACTION = "keep_paper"
-PLAIN, SEALED = "issued-paper", "issued-paper-sealed"
+PLAIN = "issued-paper"
+SEALED = "issued-paper-sealed"
 _TITLE_LENGTH = 200
 
 _ISSUED_ON: dict[str, Callable[[Any], date | None]] = {}
@@ -117,7 +118,8 @@ def keep_again(code: str, row: Any, key: int | None, *, actor: Actor) -> None:
     if paper is None:
         keep(code, row, actor=actor)
         return
-    paper.pk, paper._state.adding = None, True
+    paper.pk = None
+    paper._state.adding = True
     paper.save_as(actor, action=ACTION)
 
 
@@ -171,7 +173,8 @@ def render_outstanding(**lookup: object) -> None:
 
 
 def _serve(code: str, numbers_unkept: bool, row: Any, allow_missing: bool) -> bytes | None:
-    day, sheet = _ISSUED_ON[code](row), sheets.get(code)
+    day = _ISSUED_ON[code](row)
+    sheet = sheets.get(code)
     if day is None:
         return None
     paper = _last(code, row.pk)
@@ -196,7 +199,8 @@ def _render_if_outstanding(paper: KeptPaper) -> None:
 
     Does nothing if that is done already, or if the document was withdrawn or issued again.
     """
-    sheet, last = sheets.get(paper.sheet), _last(paper.sheet, paper.row)
+    sheet = sheets.get(paper.sheet)
+    last = _last(paper.sheet, paper.row)
     row = sheet.queryset().filter(pk=paper.row).first()
     if last is None or last != paper or last.file or row is None or not (day := _ISSUED_ON[paper.sheet](row)):
         return

@@ -61,7 +61,7 @@ class RecordHistory:
 
     @property
     def numbered(self) -> list[VersionSummary]:
-        """Those of `versions` that are in force on some day, newest first, numbered 第1版, 第2版… from the oldest."""
+        """Return the versions that are in force on some day, newest first, numbered 第1版, 第2版… from the oldest."""
         dated = [version for version in self.versions if version.valid_from not in (None, version.valid_to)]
         return [VersionSummary(f"第{number}版", version) for number, version in enumerate(dated, start=1)][::-1]
 

@@ -38,7 +38,8 @@ def merged(stored: Any, default: Any, edited: Collection[Path], path: Path = ())
     """Return `default` with the values of `stored` kept at the `edited` paths."""
     if not _is_touched(path, edited):
         return default
-    old, new = _named_children(stored), _named_children(default)
+    old = _named_children(stored)
+    new = _named_children(default)
     if old is None or new is None or type(stored) is not type(default):
         return stored
     kept = {

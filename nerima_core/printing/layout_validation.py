@@ -86,7 +86,8 @@ def removed_essentials(stored: Layout, edited: Layout) -> dict[Path, str]:
 
     Text is required if any part of a default version has it. Moving it to another part is not an error.
     """
-    defaults, kept = layout_parts.default_leaves(stored["code"]), "\n".join(layout_parts.texts_of(edited).values())
+    defaults = layout_parts.default_leaves(stored["code"])
+    kept = "\n".join(layout_parts.texts_of(edited).values())
     usual = "\n".join(str(value) for values in defaults.values() for value in values)
     gone = [words for words in for_layout(stored["code"]).essentials if words in usual and words not in kept]
     found = {}

@@ -103,10 +103,8 @@ def reword_layouts(
     if not stored:
         return []
     seeds = read_seeds()
-    now, before = (
-        localized_seeds(seeds, ours),
-        [seeds, *(localized_seeds(seeds, one) for one in (PLACEHOLDER, *earlier))],
-    )
+    now = localized_seeds(seeds, ours)
+    before = [seeds, *(localized_seeds(seeds, one) for one in (PLACEHOLDER, *earlier))]
     written = []
     for layout in stored:
         if (at := _seed_index(layout, seeds)) is None:

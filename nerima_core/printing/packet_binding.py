@@ -55,7 +55,8 @@ def bind(sections: Sequence[Section], *, title: str, name: str = "", is_double_s
             if is_double_sided and len(pages) % 2:
                 bound.add_blank_page(page_size=_A4)
                 pages.append({"middle": "（余白）"})
-            top, boxes = pikepdf.OutlineItem(section.bookmark, len(bound.pages), "Fit"), []
+            top = pikepdf.OutlineItem(section.bookmark, len(bound.pages), "Fit")
+            boxes = []
             for part in section.parts:
                 places = gatherer.append(part.pages(is_stamped=True), is_foreign=part.is_foreign)
                 boxes += [section.label if part.is_foreign else ""] * len(places)

@@ -256,10 +256,8 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         }
         if not self.exportable:
             return frame
-        offer, extra = (
-            list_exports.offer(self.request, [one.for_export() for one in self.query.shown]),
-            self.query.columns,
-        )
+        offer = list_exports.offer(self.request, [one.for_export() for one in self.query.shown])
+        extra = self.query.columns
         more = [(one.name, one.label) for one in extra if one.is_extra]
         sets = [
             (label, panels.url(self.query, [column_selection.NAME], [(column_selection.NAME, name) for name in names]))

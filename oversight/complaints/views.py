@@ -73,7 +73,8 @@ def view_complaint(request: HttpRequest, pk: int) -> HttpResponse:
     """
     user: Any = request.user
     row: Any = rules.find(_COMPLAINTS, user, "view_complaint", pk=pk)
-    incident, is_open_leak = row.active_incident, row.has_open_leak
+    incident = row.active_incident
+    is_open_leak = row.has_open_leak
     fitting = {
         "report_complaint_incident": incident is None,
         "dismiss_complaint_leak": is_open_leak,

@@ -61,7 +61,8 @@ def read_lines(filename: str, content: bytes, headings: Headings) -> RosterTable
 
     Hidden rows, totals, page numbers and rows with neither a number nor a name are skipped.
     """
-    book, found = read_as_seen(filename, content), RosterTable()
+    book = read_as_seen(filename, content)
+    found = RosterTable()
     sheets = [sheet for sheet in book.sheets if not sheet.is_hidden and sheet.rows]
     for sheet in sheets:
         _read_sheet(sheet, headings, f"「{sheet.name}」の" if len(sheets) > 1 else "", found)

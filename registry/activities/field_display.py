@@ -24,7 +24,8 @@ def lines(version: ActivityVersion) -> list[FieldDisplay]:
     An unfilled field has "", but a missing change date is omitted. `version` must be loaded with its
     `first_registered_on`.
     """
-    first, changed = version.first_registered_on, version.changed_on
+    first = version.first_registered_on
+    changed = version.changed_on
     days = [FieldDisplay("登録年月日", format_date(first) if first else "")]
     if changed:
         days.append(FieldDisplay("変更年月日", format_date(changed)))

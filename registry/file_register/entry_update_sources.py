@@ -145,7 +145,8 @@ class Counters(FileSource):
         saves = [(moment, ward) for moment, ward in _municipality_history() if ward.address]
         if not saves:
             return "", set()
-        places, present = service_counter.places(), saves[-1][1]
+        places = service_counter.places()
+        present = saves[-1][1]
         given = {name_key(settings_office(ward, place)) for _, ward in saves for place in {"", *places}}
         for (_, old), (moment, new) in pairwise(saves):
             if old.address != new.address:

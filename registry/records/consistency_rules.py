@@ -436,7 +436,8 @@ class UnlistedRecipients(RecordRule):
         )
 
     def misfits(self, rows: Sequence[Any], day: date) -> Iterator[Inconsistency]:
-        book, files = PartnerIndex(), defaultdict(list)
+        book = PartnerIndex()
+        files = defaultdict(list)
         links = self._links(day).filter(activity__in={row.activity_id for row in rows})
         for link in links.select_related("version__file").order_by("version__file"):
             files[link.activity_id].append(link.version)

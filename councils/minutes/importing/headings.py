@@ -97,7 +97,8 @@ def heading_of(line: str) -> Heading | None:
         found = _HEADING.fullmatch("".join(line[start:end].split()))
         if found is None or line[end - 1].isspace():
             continue
-        role, after = LineRole(str(found.lastgroup)), _AFTER.match(line, end)
+        role = LineRole(str(found.lastgroup))
+        after = _AFTER.match(line, end)
         if after or (role in (LineRole.DATE, LineRole.OBSERVERS, *_COUNTED) and _VALUE.match(line, end)):
             return Heading(role, found[0], line[after.end() if after else end :])
     return None

@@ -127,7 +127,10 @@ def _without_title(lines: list[MinutesLine], doubts: list[ImportIssue]) -> list[
         have |= parts if is_new else set()
         for line in group:
             taken.add(line.number)
-            line.role = LineRole.HEADING if not line.value else LineRole.TITLE if is_new else LineRole.LEFT_OUT
+            if not line.value:
+                line.role = LineRole.HEADING
+            else:
+                line.role = LineRole.TITLE if is_new else LineRole.LEFT_OUT
             if line.role == LineRole.LEFT_OUT:
                 weight = Severity.NOTE if parts <= have else Severity.OPEN
                 doubts.append(
@@ -142,7 +145,8 @@ def _title_lines(top: list[MinutesLine]) -> list[list[MinutesLine]]:
     They are under a meeting name heading (会議名) or above the other headings. A wrapped name forms one group.
     """
     groups: list[list[MinutesLine]] = []
-    is_above, wrapped = True, list[MinutesLine]()
+    is_above = True
+    wrapped = list[MinutesLine]()
     for line in (line for line in top if not line.is_chosen):
         heading = heading_of(line.text)
         if heading and heading.role == LineRole.TITLE and not (groups and not is_above and not is_title(heading.rest)):
@@ -175,7 +179,8 @@ def _without_page_marks(
     A line whose role the user chose is always kept.
     """
     title = _joined([line for line in everything if line.role == LineRole.TITLE])
-    folded, session = fold(title), title_of(title).session
+    folded = fold(title)
+    session = title_of(title).session
     short = {at: line.text for at, line in enumerate(lines) if len(line.text) < 80 and not is_prose(line.text)}
     named = {at for at, text in short.items() if _MINUTES.search(text) and not heading_of(text)}
     pages = {at for at, text in short.items() if is_page_mark(text) or (text.isdecimal() and {at - 1, at + 1} & named)}
@@ -183,10 +188,12 @@ def _without_page_marks(
     keys = {
         at: running_header_key(text) for at, text in short.items() if at in named or (pages and not _TURN.search(text))
     }
-    everywhere, at_pages = Counter(keys.values()), Counter(key for at, key in keys.items() if at in beside)
+    everywhere = Counter(keys.values())
+    at_pages = Counter(key for at, key in keys.items() if at in beside)
     kept = []
     for at, line in enumerate(lines):
-        key, is_near = keys.get(at, ""), at in beside
+        key = keys.get(at, "")
+        is_near = at in beside
         is_title_again = at in named and session is not None and title_of(line.text).session == session
         is_running = is_near and key and (at_pages[key] >= max(2, everywhere[key] - 1) or is_title(line.text))
         if line.is_chosen:
@@ -208,7 +215,8 @@ class _LineClassifier:
     """
 
     def __init__(self, lines: list[MinutesLine], doubts: list[ImportIssue]) -> None:
-        self.lines, self.doubts = lines, doubts
+        self.lines = lines
+        self.doubts = doubts
         self.headings = [heading_of(line.text) for line in lines]
         self.section: LineRole | None = None
         self.seen = {line.role for line in lines if line.is_chosen}
@@ -287,7 +295,8 @@ class _LineClassifier:
 
     def _is_heading(self, at: int, heading: Heading) -> bool:
         """Return whether `heading` really is a section heading on line `at`, rather than a speaker, item or speech."""
-        role, line = heading.role, self.lines[at]
+        role = heading.role
+        line = self.lines[at]
         is_said = self.speech is not None and self.speech.has_begun
         is_marked = bool(_NUMBERED.match(line.text)) or "\t" in line.text
         if role == LineRole.TITLE or (role == LineRole.HANDOUT and heading.rest[:1].isdigit() and not is_marked):
@@ -331,7 +340,8 @@ class _LineClassifier:
         elif heading.rest and not heading_of(heading.rest):
             self._say(at)
         else:
-            line.role, self.section = LineRole.HEADING, None
+            line.role = LineRole.HEADING
+            self.section = None
             if not self._is_ahead(at, LineRole.DATE, LineRole.ATTENDEES):
                 self._enter_speech(at + 1)
 
@@ -415,7 +425,8 @@ class _LineClassifier:
         """Assign the line to the current section if it looks like that section's content, and return
         whether it does.
         """
-        text, section = line.text, self.section
+        text = line.text
+        section = self.section
         above = self.lines[at - 1]
         last = above.value if at and above.role not in (LineRole.HEADING, LineRole.LEFT_OUT) else ""
         marker = agenda.marker_of(text)
@@ -468,7 +479,8 @@ class _LineClassifier:
 
     def _recognizes(self, at: int, line: MinutesLine) -> bool:
         """Try to assign the line a role from its text alone, without a heading, and return whether that succeeded."""
-        text, unnamed = line.text, set(LineRole) - self.seen - self.named.keys()
+        text = line.text
+        unnamed = set(LineRole) - self.seen - self.named.keys()
         if self.speech:
             return False
         if match_procedural_line(text):
@@ -479,7 +491,8 @@ class _LineClassifier:
         value = text[label.end() :] if (label := _LABEL.match(text)) else text
         if "非公開" in text and LineRole.OPENNESS in unnamed and not agenda.is_heading_of_item(text):
             self._ask(line, "「非公開」とあるため、公開の別として読みました。", LineRole.LEFT_OUT)
-            role, value = LineRole.OPENNESS, text
+            role = LineRole.OPENNESS
+            value = text
         elif is_prose(text):
             return False
         elif LineRole.DATE in unnamed and times.begins_with_day(value):
@@ -487,11 +500,13 @@ class _LineClassifier:
             if not times.has_time(value) and "開催" not in text:
                 self._ask(line, "見出しのない日付です。開催日として読みました。", LineRole.LEFT_OUT)
         elif LineRole.PLACE in unnamed and LineRole.DATE in self.seen and _ROOM.search(value):
-            role, value = LineRole.PLACE, re.sub(r"^於[：:\s]*", "", value)
+            role = LineRole.PLACE
+            value = re.sub(r"^於[：:\s]*", "", value)
         elif LineRole.ATTENDEES in unnamed and attendees.is_list(value):
             role = LineRole.ATTENDEES
         elif LineRole.ITEM in unnamed and (agenda.block_of(text) or agenda.is_heading_of_item(text)):
-            role, value = LineRole.ITEM, text
+            role = LineRole.ITEM
+            value = text
         else:
             return False
         line.value = value
@@ -522,7 +537,8 @@ class _LineClassifier:
         return [item for block in agenda.read_agenda(self.lines[:at], [])[0] for item in block.items]
 
     def _say(self, at: int) -> None:
-        speech, line = self._enter_speech(at), self.lines[at]
+        speech = self._enter_speech(at)
+        line = self.lines[at]
         if at < speech.end:
             speech.read(at)
             return
@@ -541,7 +557,8 @@ class _LineClassifier:
         self.doubts.append(ImportIssue(line.number, line.text, question, Severity.OPEN, (LineRole.SUMMARY,)))
         marker = agenda.marker_of(line.text)
         if marker and self.outline and marker.follows(self.outline):  # An unrecognized heading.
-            self.outline, self.section = marker, None
+            self.outline = marker
+            self.section = None
         elif self.section not in (LineRole.ITEM, LineRole.UTTERANCE):
             self.section = None
 

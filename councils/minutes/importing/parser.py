@@ -117,7 +117,9 @@ def _values(parts: dict[LineRole, list[MinutesLine]], doubts: list[ImportIssue])
 
     # The word "minutes" (会議録) may be on a line above the meeting's name.
     parts[LineRole.TITLE].sort(key=lambda line: title_of(line.value).parts == {"kind"})
-    title, place, observers = joined(LineRole.TITLE), joined(LineRole.PLACE), joined(LineRole.OBSERVERS)
+    title = joined(LineRole.TITLE)
+    place = joined(LineRole.PLACE)
+    observers = joined(LineRole.OBSERVERS)
     when, *behind = _PLACE_BEHIND.split(joined(LineRole.DATE), maxsplit=1)
     if behind:
         heading = heading_of(behind[0])

@@ -141,9 +141,11 @@ def _body(plan: Plan) -> Body | None:
             return body
     guess = bodies[0] if len(bodies) == 1 and not name else None
     if guess:
-        question, weight = f"標題に審議体の名称がありません。「{guess.name}」の会議としました。", Severity.RISKY
+        question = f"標題に審議体の名称がありません。「{guess.name}」の会議としました。"
+        weight = Severity.RISKY
     else:
-        question, weight = f"{UnknownBody(name)}登録済みの場合は、" if name else "", Severity.MISSING
+        question = f"{UnknownBody(name)}登録済みの場合は、" if name else ""
+        weight = Severity.MISSING
         question += "審議体を選択してください。"
     plan.matched.append(ImportIssue(0, name or plan.text.title, question, weight, column=Value.BODY.label))
     return guess

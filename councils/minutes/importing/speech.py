@@ -256,10 +256,8 @@ class SpeechReader:
         if not opens:
             return False
         if self.mid_sentence and (is_tight or turn.style == "plain") and not (is_usual and not turn.text):
-            question, weight = (
-                question + "前の文が終わっていませんが、ここから別の発言として読みました。",
-                Severity.RISKY,
-            )
+            question = question + "前の文が終わっていませんが、ここから別の発言として読みました。"
+            weight = Severity.RISKY
         if turn.label not in self.asked and self.speakers.names_a_member(turn.label):
             question += MEMBER_NAMED
         self.asked.add(turn.label)
@@ -290,7 +288,8 @@ class SpeechReader:
                 )
             return LineRole.UTTERANCE
         if self.current != LineRole.SUMMARY:
-            question, others = "発言者のない文です。要旨として取り込みます。", (LineRole.UTTERANCE, LineRole.LEFT_OUT)
+            question = "発言者のない文です。要旨として取り込みます。"
+            others = (LineRole.UTTERANCE, LineRole.LEFT_OUT)
             self.doubts.append(
                 ImportIssue(line.number, text, question, Severity.OPEN if self.usual else Severity.NOTE, others)
             )

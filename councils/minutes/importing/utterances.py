@@ -35,7 +35,8 @@ def read_utterances(
     """
     said: list[ParsedUtterance] = []
     under: ParsedAgendaItem | None = None
-    listed, previous = 0, LineRole.HEADING
+    listed = 0
+    previous = LineRole.HEADING
     for line in (line for line in lines if line.role != LineRole.LEFT_OUT):
         if line.number in titles:
             under = titles[line.number]

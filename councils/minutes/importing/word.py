@@ -65,7 +65,8 @@ class _Reader:
         fate = "〓に置き換えました。" if aside.kind == NonCellKind.SYMBOL else "取り込みません。"
         weight = Severity.OPEN if aside.kind.is_shown else Severity.NOTE
         if aside.kind.is_unread:
-            fate, weight = "表示どおりに読み取れません。行の文字を確認してください。", Severity.RISKY
+            fate = "表示どおりに読み取れません。行の文字を確認してください。"
+            weight = Severity.RISKY
         self.notes.append((aside.text, f"{aside.kind}は、{fate}", weight))
 
     def _paragraph(self, paragraph: Paragraph) -> list[str]:

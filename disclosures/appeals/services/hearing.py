@@ -186,7 +186,9 @@ def _enter(
     # lifted.
     is_guarded = kind in (*STAY_EVENTS, EventKind.STAY_ASKED, EventKind.STAY_REFUSED)
     event: AppealEvent = write(*new) if is_guarded else enter(*new)[0]
-    for party in parties_of(appeal) if kind in _NOTICES_TO_RESEND else ():
+    if kind not in _NOTICES_TO_RESEND:
+        return event
+    for party in parties_of(appeal):
         told = [name for name in _NOTICES_TO_RESEND[kind] if kind in STAY_EVENTS or (getattr(party, name) or day) < day]
         write(party, actor, action, dict.fromkeys(told), {})
     return event

@@ -127,7 +127,8 @@ def enter_term(case: DisclosureRequest, kind: str, day: date, sends_later: bool,
     `kind` selects an ordinary extension or the special one for very large requests (84条). `sends_later` means that its
     letter is not sent yet. Raises DomainError if a letter that was already issued would contradict the change.
     """
-    has_left, since = date_if_sent(case, TERMS[kind]) is not None, case.term_entered_on or day
+    has_left = date_if_sent(case, TERMS[kind]) is not None
+    since = case.term_entered_on or day
     setattr(case, TERMS[kind], day)
     case.is_notice_unsent = sends_later
     if sends_later or (is_new_end and case.term_entered_on):

@@ -38,7 +38,8 @@ RULING_DATING = "rule_appeal"
 
 def compose_notice(draft: Outcome, person: Mapping[str, str], on: date) -> Letter:
     """Return the unsaved notice for a draft decision, with the current facts and any edits from its stored letter."""
-    stored, writers = letter_of(draft), ResponsibleOrgans(draft.case).of_outcome(draft)
+    stored = letter_of(draft)
+    writers = ResponsibleOrgans(draft.case).of_outcome(draft)
     letter = prefetches.copied(stored or Letter(kind=LetterKind.DECISION, paper_day=on), draft.case)
     letter.outcome, letter.layout_code, letter.paper_day = draft, "", max(letter.paper_day, draft.decided_on)
     letter.organ = letter.organ if letter.organ in writers else writers[0]
@@ -190,7 +191,9 @@ def decide_with(letter: Letter, day: date, on: date, actor: Actor, *, follows_ap
     if letter.kind == LetterKind.RULING:
         _rule_with(letter, cast(Appeal, letter.appeal), day, actor, follows_approval=follows_approval)
         return
-    outcome, words, person = cast(Outcome, letter.outcome), decrypt_letter(letter), person_of(letter.case)
+    outcome = cast(Outcome, letter.outcome)
+    words = decrypt_letter(letter)
+    person = person_of(letter.case)
     outcome.case = letter.case
     before = drafting.draft(letter, person)
     if letter.appeal:

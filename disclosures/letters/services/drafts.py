@@ -130,7 +130,8 @@ def draft_correction(old: Letter, sentence: str, on: date, actor: Actor) -> Lett
 
 
 def _correction(old: Letter, subject: Subject, sentence: str, on: date, person: Mapping[str, str]) -> Letter:
-    typed, is_resent = decrypt_letter(old), old.stage == UNDELIVERED
+    typed = decrypt_letter(old)
+    is_resent = old.stage == UNDELIVERED
     if is_resent and old.is_resent_as_issued:
         raise DomainError(
             "返戻された裁決書は、作り直しません。発出した裁決書に送付書を添えて再送し、送付を登録します。"

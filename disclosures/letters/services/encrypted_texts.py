@@ -25,7 +25,8 @@ def check_letter(letter: Letter, *, purpose: str, actor: Actor, is_step: bool = 
     recent access by the same user for the same purpose is not logged again. Raises CaseKeyErased.
     """
     (note_visit if is_step else note_look)(letter.case, purpose=f"{letter.get_kind_display()}の{purpose}", actor=actor)
-    words, person = decrypt_letter(letter), person_of(letter.case)
+    words = decrypt_letter(letter)
+    person = person_of(letter.case)
     return words, telling(texts_of(words), person) if letter.is_to_third_party else []
 
 

@@ -91,7 +91,8 @@ def set_day(letter: Letter, day: date) -> None:
 
     Raises DomainError if its text is invalid for that date.
     """
-    words, drafted_on = decrypt_letter(letter), letter.paper_day
+    words = decrypt_letter(letter)
+    drafted_on = letter.paper_day
     letter.paper_day = day
     try:
         _check_day(letter)

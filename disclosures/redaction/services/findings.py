@@ -74,7 +74,8 @@ def recheck_copies(
     exposures = []
     for copy in copies:
         copy.document.case = copy.case
-        draft, is_handed = RedactionState(copy.document), Copy.objects.filter(HANDED, pk=copy.pk).exists()
+        draft = RedactionState(copy.document)
+        is_handed = Copy.objects.filter(HANDED, pk=copy.pk).exists()
         if not is_handed and draft.copy != copy:
             continue
         is_marked = any(leaf.pk in marked for leaf in draft.leaves)

@@ -41,7 +41,8 @@ def view_copy(request: Any, pk: int) -> HttpResponse:
 
 
 def _page(request: Any, document: Document, refused: Any = None) -> HttpResponse:
-    draft, may = RedactionState(document), rules.allowed(request.user, _ACTIONS, document)
+    draft = RedactionState(document)
+    may = rules.allowed(request.user, _ACTIONS, document)
     context = page_context(request, document) | {"draft": draft, "may": may, "job": draft.job(BURN), "form": refused}
     if copy := draft.pending:
         note_opening(document, "原本の閲覧", actor=request.user, action="view_copy", is_daily=True)

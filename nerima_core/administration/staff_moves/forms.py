@@ -77,9 +77,8 @@ class MovesForm(StepForm):
         skips = bool(data.get("skips_unknown"))
         if skips and (unknown := [row for row in rows if reader.is_unknown(row)]):
             names = "、".join(row["name"] or row["number"] for row in unknown[:MAX_ERRORS_SHOWN])
-            self.notes.append(
-                f"登録のない職員の{len(unknown):,}行を除外しました：{names}{'ほか' * (len(unknown) > MAX_ERRORS_SHOWN)}"
-            )
+            more = "ほか" if len(unknown) > MAX_ERRORS_SHOWN else ""
+            self.notes.append(f"登録のない職員の{len(unknown):,}行を除外しました：{names}{more}")
             if len(rows) > MOST_ROWS:  # otherwise keep them on the page, so that a typo can be corrected
                 rows = [row for row in rows if not reader.is_unknown(row)]
         if len(rows) > MOST_ROWS:

@@ -156,7 +156,8 @@ class EditLayoutView(_LayoutView, ServiceFormView):
 
     def page_context(self, form: LayoutForm) -> dict[str, Any]:
         """Add the preview, the layout's versions and state, and which actions are available."""
-        layout, wrong = self.object, invalid_versions(self.versions)
+        layout = self.object
+        wrong = invalid_versions(self.versions)
         return _preview(form) | {
             "is_new": layout.code == OWN_LETTER,
             "row": _Row.of(layout, self.today, is_wrong=layout in wrong),

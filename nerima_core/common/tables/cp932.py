@@ -78,7 +78,8 @@ def same_text(stored: str, cell: str, encoding: str) -> bool:
     This keeps a re-imported export from overwriting 𠮷 with 〓, or 〜 with ～. Differences in line break style and
     invisible characters are ignored too.
     """
-    before, after = strip_invisible(stored), strip_invisible(cell)
+    before = strip_invisible(stored)
+    after = strip_invisible(cell)
     return before == after or (encoding == "cp932" and cp932_form(before) == after)
 
 

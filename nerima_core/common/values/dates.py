@@ -207,7 +207,8 @@ def _with_nearest_year(words: str, around: Around) -> PartialDate:
     A weekday in the text is checked against that date, but never changes the choice of year.
     """
     day, side = around
-    day -= timedelta(days=_OVERDUE * (side == DateDirection.DUE))
+    if side == DateDirection.DUE:
+        day -= timedelta(days=_OVERDUE)
     years = {DateDirection.PAST: (0, -1), DateDirection.EITHER: (-1, 1, 0)}.get(side, (0, 1))
     plain, found = re.sub(rf"\({_WEEKDAY}\)", "", words), []
     for year in (day.year + step for step in years):

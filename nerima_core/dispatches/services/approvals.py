@@ -532,7 +532,8 @@ def mark_recorded(
     Does not save. Raises ValidationError.
     """
     faults: dict[str, str | ValidationError] = {}
-    kind, is_same_day = kinds.of(dispatch), dispatch.approval == Approval.RECORDED and day == dispatch.approved_on
+    kind = kinds.of(dispatch)
+    is_same_day = dispatch.approval == Approval.RECORDED and day == dispatch.approved_on
     first = max(kind.case_began_on(row), (dispatch.replaces and dispatch.replaces.issued_on) or date.min)
     # An old approval date needs no confirmation if the document was issued about as long ago.
     is_expected = is_same_day or (day or on) >= (dispatch.issued_on or on) - LONG_AGO

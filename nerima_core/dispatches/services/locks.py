@@ -41,8 +41,11 @@ def _of_draft(code: str, key: int) -> Dispatch:
 def copy_description(dispatch: Dispatch, row: Any, options: Options) -> None:
     """Copy the document's current title, organ, date, number, case and key to its Dispatch. Does not save."""
     about = kinds.of(dispatch).describe(row, options)
-    dispatch.title, dispatch.organ, dispatch.paper_day = about.title[:300], about.organ, about.day
-    dispatch.case, dispatch.key = about.case, about.key
+    dispatch.title = about.title[:300]
+    dispatch.organ = about.organ
+    dispatch.paper_day = about.day
+    dispatch.case = about.case
+    dispatch.key = about.key
     dispatch.number, dispatch.private_number = ("", about.number) if about.is_number_private else (about.number, "")
 
 

@@ -64,7 +64,8 @@ class DispatchListView(ListView):
 
     def present(self, rows: Iterable[Any]) -> list[Any]:
         listed = list(rows)
-        marks, reused = cancellation_labels(listed), reused_numbers(listed)
+        marks = cancellation_labels(listed)
+        reused = reused_numbers(listed)
         for row in listed:
             may_read = rules.may(self.user, kinds.of(row).read_action)
             row.link = row.get_absolute_url() if may_read else ""

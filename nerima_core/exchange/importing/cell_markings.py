@@ -130,10 +130,11 @@ class Layout:
             self.areas += [Area(self, self.rows[done:start]), Area(self, self.rows[start:end], is_turned=True)]
             done = end
         self.areas = [area for area in (*self.areas, Area(self, self.rows[done:])) if area.rows]
-        for one in self.operations:
-            self.lasting.append(self._generalize(one))
-            for cells in self._ranges(one) if one.kind not in (OperationKind.SWAP, OperationKind.FORM) else ():
-                self._apply(replace(one, range=cells, like=()))
+        for operation in self.operations:
+            self.lasting.append(self._generalize(operation))
+            if operation.kind not in (OperationKind.SWAP, OperationKind.FORM):
+                for cells in self._ranges(operation):
+                    self._apply(replace(operation, range=cells, like=()))
 
     def _ranges(self, one: Operation) -> Iterator[Range]:
         if not one.like:
@@ -159,7 +160,8 @@ class Layout:
                 OperationKind.HEADING: [OperationKind.LEAVE],
                 OperationKind.CONTINUE: [OperationKind.LEAVE, OperationKind.HEADING],
             }
-            left, mask = self.applied[OperationKind.LEAVE], one.range.mask
+            left = self.applied[OperationKind.LEAVE]
+            mask = one.range.mask
             before = {row.number: left.get(row.number, 0) for row in self.within(one.range)}
             is_crossing = one.kind != OperationKind.LEAVE and any(
                 (mask & ~before[row.number]) >> at & 1 for row in self.within(one.range) for at in filled_positions(row)

@@ -103,10 +103,8 @@ class CellOutcomes:
             return
         for area in layout.areas:
             for index, row in enumerate(area.rows):
-                left, heads = (
-                    layout.mask(OperationKind.LEAVE, row.number),
-                    layout.mask(OperationKind.HEADING, row.number),
-                )
+                left = layout.mask(OperationKind.LEAVE, row.number)
+                heads = layout.mask(OperationKind.HEADING, row.number)
                 cells = [
                     Cell(at, CellOutcome.LEFT_OUT, layout.exclusion_reason(row.number, at).label)
                     if left >> at & 1

@@ -100,7 +100,8 @@ class EntryReader:
             self.blocks.append(Block(area.layout, self.blocks[-1].header, list(copies.values())))
         upper: Parts = {}
         for raw in area.view:
-            row, heads = area.without_excluded(raw), masks.get(raw.number, 0)
+            row = area.without_excluded(raw)
+            heads = masks.get(raw.number, 0)
             upper = self._head(upper, row, heads) if heads else {}
             cells = [at for at in filled_positions(row) if not heads >> at & 1]
             if cells:
@@ -161,7 +162,8 @@ class EntryReader:
         self.header = []
 
     def _take(self, row: SheetRow, cells: list[int], heads: int) -> None:
-        area, continued = self.area, self.area.mask(OperationKind.CONTINUE, row.number)
+        area = self.area
+        continued = self.area.mask(OperationKind.CONTINUE, row.number)
         if not (self.parts or self.columns or self.is_headless):
             self._leave_open(row, cells)
             return
@@ -280,7 +282,8 @@ class EntryReader:
             heading = next(
                 (one for one in area.rows if area.layout.mask(OperationKind.HEADING, one.number)), area.rows[0]
             )
-            place, cells = RowLocation(name, heading.number), Range(area.rows[0].number, 0, area.rows[-1].number)
+            place = RowLocation(name, heading.number)
+            cells = Range(area.rows[0].number, 0, area.rows[-1].number)
         else:
             place = RowLocation(name, row.number, area.rows[0].number if area.is_turned else 0)
             cells = area.range_of(row.number, row.number)

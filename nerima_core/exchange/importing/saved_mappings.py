@@ -69,7 +69,8 @@ def _detected_signature(books: Sequence[Book], headings: Headings) -> str:
     """
     found: list[tuple[int, list[str]]] = []
     for rows in (sheet.rows for book in books for sheet in book.sheets if sheet.rows):
-        header, down = find_header(rows, headings), single_record_sheets.left_side_labels(rows, headings)
+        header = find_header(rows, headings)
+        down = single_record_sheets.left_side_labels(rows, headings)
         if len(down) > max(header.score, 1) and not down.isdisjoint(headings.required):
             found.append(
                 (len(down), [word for word in single_record_sheets.first_cells(rows) if headings.label_of(word)])

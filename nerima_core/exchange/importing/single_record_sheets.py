@@ -84,7 +84,8 @@ def propose_margins(area: Area, headings: Headings, options: Options) -> None:
     titles of a single-record form (単票) are left to `FormProposer`.
     """
     for row in area.rows:
-        cells, first = filled_cells(row), next(iter(filled_positions(row)), 0)
+        cells = filled_cells(row)
+        first = next(iter(filled_positions(row)), 0)
         if row.is_hidden and LeftOut.HIDDEN not in options.taken:
             area.layout.propose(OperationKind.LEAVE, Range(row.number, 0, row.number), LeftOut.HIDDEN)
         elif cells and cells[0][0] != first and not _ITEM_NUMBER.fullmatch(cells[0][1]):

@@ -327,8 +327,8 @@ class TableProposer:
                 self.area.bands[row.number] = department_in(row.cells[cells[0]], is_between=True)
             if not goes_on or why == LeftOut.TITLE:
                 self.above, self.gone = row if why in _ENTRIES else None, why
-                # its department still applies to the rows below
-                table.entries += [row] * (why in (LeftOut.HIDDEN, LeftOut.STRUCK))
+                if why in (LeftOut.HIDDEN, LeftOut.STRUCK):
+                    table.entries.append(row)  # its department still applies to the rows below
         elif self.area.mask(OperationKind.CONTINUE, row.number):
             return
         elif goes_on and self._say(OperationKind.CONTINUE, row, row):

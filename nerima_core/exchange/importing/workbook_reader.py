@@ -223,12 +223,14 @@ def _handle_non_cell_content(found: ParsedImport, layout: Layout, blocks: list[B
     records = [record for block in blocks for record in block.records]
     paragraphs = []
     for aside in () if layout.why else layout.sheet.asides:
-        place, text = RowLocation(layout.name, max(aside.row, 1)), " ".join(aside.text.split())[:80]
+        place = RowLocation(layout.name, max(aside.row, 1))
+        text = " ".join(aside.text.split())[:80]
         if aside.kind.is_unread:
             _ask_about_cell(layout, aside, text)
         elif not aside.kind.is_shown or (aside.column is None and _TITLE.fullmatch(text)):
             why = LeftOut.TITLE if aside.kind.is_shown else LeftOut.HIDDEN
-            found.omitted += [Omitted(place, why, f"{aside.kind}「{text}」")] * (aside.kind != NonCellKind.RUBY)
+            if aside.kind != NonCellKind.RUBY:
+                found.omitted.append(Omitted(place, why, f"{aside.kind}「{text}」"))
         elif aside.kind in (NonCellKind.PARAGRAPH, NonCellKind.TEXT_BOX) and len(records) == 1:
             paragraphs.append(aside.text)
             found.paragraphs.append(text)

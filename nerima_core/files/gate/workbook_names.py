@@ -35,7 +35,9 @@ _TAGS = [*_NAME_ATTRIBUTES, *_NUMBERED, *_DROPPED_ATTRIBUTES, *_EMPTIED_ATTRIBUT
 _TAGS += ["scenarios", "customSheetView", "absPath", "authors", "person", "threadedComment", "Relationships", "Types"]
 # Parsing a large sheet is costly, so only a part with one of these elements is parsed, or one in UTF-16.
 _MAY_HAVE_NAMES = re.compile(rf"[<:]({'|'.join(_TAGS)})[\s/>]|\x00".encode())
-_PRINTER_NAME_END, _DEVMODE_SIZE_END = 64, 70  # offsets in Windows's DEVMODE structure
+# Offsets in Windows's DEVMODE structure.
+_PRINTER_NAME_END = 64
+_DEVMODE_SIZE_END = 70
 
 
 def without_names(content: bytes) -> bytes:

@@ -88,7 +88,8 @@ def _gaps(letters: Sequence[Piece], blank: set[Piece]) -> Iterator[Piece]:
         run = list(group)
         if not is_blank or not (len(run) > 3 or any(one.text.isalnum() or one.text == UNKNOWN for one in run)):
             continue
-        box, size = bounds_of_pieces(run), run[0].size
+        box = bounds_of_pieces(run)
+        size = run[0].size
         is_short = len(run) < 3 and box.area < (1.2 if is_rough else 0.5) * size * size
         if not (is_short and any(one not in blank and box.grown(size).shared(one.box) for one in letters)):
             yield from run

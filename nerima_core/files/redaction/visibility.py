@@ -117,7 +117,8 @@ class Visibility:
             MarkKind.PLAIN: self._paths,
             MarkKind.STENCIL: self._stencils,
         }
-        layers, images = [layer for kind in judges for layer in self._layers(kind)], self._layers(MarkKind.IMAGE)
+        layers = [layer for kind in judges for layer in self._layers(kind)]
+        images = self._layers(MarkKind.IMAGE)
         variants = [Variant()] if layers else []
         for layer in layers:
             variants += [Variant({one: one.absent for one in layer}), _alone(layer)]

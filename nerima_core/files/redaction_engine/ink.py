@@ -152,6 +152,7 @@ def _merge_nearby(boxes: Iterable[Box]) -> list[Box]:
     places: list[Box] = []
     for box in boxes:
         while near := [one for one in places if one.overlaps_box(box.grown(_REACH))]:
-            places, box = [one for one in places if one not in near], bounding_box([box, *near])
+            places = [one for one in places if one not in near]
+            box = bounding_box([box, *near])
         places.append(box)
     return places

@@ -243,7 +243,8 @@ class Layout:
 
     def _continuation(self, cell: Cell) -> Cell | None:
         """Return the cell below in which this cell's text seems to continue after a line wrap, or None."""
-        following, length = _cell_below(cell, self.ruby), len(cell.places)
+        following = _cell_below(cell, self.ruby)
+        length = len(cell.places)
         if not following or cell in self.ruby or length < 2 or self.page.characters[cell.places[-1]].text == "。":
             return None
         is_prose = length >= _PROSE

@@ -170,13 +170,10 @@ class _Parties:
             yield from (_Find(SuggestionKind.NAME, hit.places, folded(hit.text)) for hit in hits)
         for passage in layout.passages:
             for detail in self._others:
-                kind = (
-                    SuggestionKind.EMAIL
-                    if "@" in detail
-                    else SuggestionKind.PHONE
-                    if detail.isascii()
-                    else SuggestionKind.ADDRESS
-                )
+                if "@" in detail:
+                    kind = SuggestionKind.EMAIL
+                else:
+                    kind = SuggestionKind.PHONE if detail.isascii() else SuggestionKind.ADDRESS
                 matches = re.finditer(" ?".join(map(re.escape, detail)), passage.text)
                 yield from _found(kind, passage, (match.span() for match in matches))
 
@@ -327,7 +324,9 @@ def _merge_overlapping(finds: Iterable[_Find], page: PageText, without: Iterable
 
     An adjacent surname and given name are merged too.
     """
-    taken, resolved, order = set(without), [], list(SuggestionKind)
+    taken = set(without)
+    resolved = []
+    order = list(SuggestionKind)
     groups: dict[tuple[SuggestionKind, int], list[_Find]] = {}
     for find in finds:
         group = [find]

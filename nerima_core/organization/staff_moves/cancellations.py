@@ -56,7 +56,8 @@ def cancel_change(change: OrganizationChange, *, actor: Actor, reason: str) -> l
 
     Raises DomainError, LastAdministrator, ApprovalRequired.
     """
-    write, today = WriteContext(actor, change.cancel_action, reason), timezone.localdate()
+    write = WriteContext(actor, change.cancel_action, reason)
+    today = timezone.localdate()
     rules.require_action(actor, write.action)
     change = OrganizationChange.objects.select_for_update().get(pk=change.pk)
     if why := cancellation_blocker(change, today):

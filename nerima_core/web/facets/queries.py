@@ -150,7 +150,8 @@ class ListQuery:
         return {name: condition for name, condition in self.any_unknown.items() if name in conditions}
 
     def _in_order(self, keys: Iterable[Any]) -> list[Any]:
-        values, keys = self._computed_values(self.sorted_by), list(keys)
+        values = self._computed_values(self.sorted_by)
+        keys = list(keys)
         filled = [key for key in keys if values[key] not in (None, "")]
         is_text = any(isinstance(values[key], str) for key in filled)
         filled.sort(

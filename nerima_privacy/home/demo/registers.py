@@ -53,7 +53,8 @@ Values = dict[str, Any]
 
 def load_records(scenario: Scenario) -> None:
     """Create sample outsourcings up to the fixture's total, and the fixture's out-of-purpose uses and provisions."""
-    partners, today = PartnerIndex(), scenario.today
+    partners = PartnerIndex()
+    today = scenario.today
     _save(OUTSOURCING, _take_missing(scenario, OUTSOURCING, _outsourcings(scenario)), partners, today)
     _save(OUT_OF_PURPOSE, [_use(scenario, item) for item in scenario.data["uses"]], partners, scenario.today)
     _save(PROVISION, [_provision(scenario, item) for item in scenario.data["provisions"]], partners, scenario.today)

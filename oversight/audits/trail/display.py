@@ -136,7 +136,8 @@ def _layout_text_changes(label: str, before: Any, after: Any) -> list[Change]:
     sheet = catalog.for_layout(after.code)
     new = {name: getattr(after, name) for name in ("code", *layout_parts.PRINTED)}
     old: dict[str, Any] = new | {"wording": before.wording if before else {}}
-    was, now = layout_parts.texts_of(old), layout_parts.texts_of(new)
+    was = layout_parts.texts_of(old)
+    now = layout_parts.texts_of(new)
     found = [
         Change(f"{label}：{label_of(sheet, new if path in now else old, path)}", was.get(path, ""), now.get(path, ""))
         for path in now | was

@@ -125,10 +125,8 @@ def _training(scope: Scope) -> Column:
 def _self_check(scope: Scope) -> Column:
     cells, due_on = {}, scope.plan.self_check_due_on or scope.today
     for section, checks in scope.grouped(evidence.checks(scope)).items():
-        state, listed = (
-            worst_state(one.state for one in checks),
-            Figure(len(checks), scope.url("self_check_list", section)),
-        )
+        state = worst_state(one.state for one in checks)
+        listed = Figure(len(checks), scope.url("self_check_list", section))
         if not checks:
             cells[section] = Cell(OPEN, "未送付", "", listed, is_offices=True)
         elif state == DONE:

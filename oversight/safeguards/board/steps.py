@@ -44,7 +44,8 @@ def steps_of(row: BoardRow, scope: Scope, user: User) -> list[Step]:
     ]
     unmet = evidence.unmet_answers(scope.year).filter(sheet__department__in=scope.departments)
     if statuses := list(unmet.values_list("status", flat=True)):
-        done, link = statuses.count(FindingStatus.DONE), StepLink("一覧", reverse("remedy_list") + query)
+        done = statuses.count(FindingStatus.DONE)
+        link = StepLink("一覧", reverse("remedy_list") + query)
         found.append(Step("自己点検の改善", done == len(statuses), note=f"改善済 {done}/{len(statuses)}", links=[link]))
     return found
 

@@ -61,7 +61,8 @@ class YearMixin(PageMixin):
     @cached_property
     def scope(self) -> Scope:
         """The Scope of the sections that the user may see on this page, narrowed to `?section=` if given."""
-        only, named = permitted_department_ids(self.user, self.url_name), parse_pk(self.request.GET.get("section", ""))
+        only = permitted_department_ids(self.user, self.url_name)
+        named = parse_pk(self.request.GET.get("section", ""))
         return Scope(self.year, self.today, only if named is None else {named} if only is None else {named} & only)
 
     @cached_property

@@ -125,7 +125,8 @@ class DesignateView(YearMixin, SafeguardFormView):
 
         The preview is shown again until its suspicious names and staff numbers are confirmed.
         """
-        is_asking, is_fresh = form.add_confirmation_checkboxes(), "file" in self.request.FILES
+        is_asking = form.add_confirmation_checkboxes()
+        is_fresh = "file" in self.request.FILES
         if not (is_fresh or is_asking):
             return super().form_valid(form)
         with errors_to_form(form), transaction.atomic():

@@ -14,7 +14,8 @@ from django.utils.module_loading import autodiscover_modules
 from nerima_core.organization.models import Department
 from registry.activities.models import Dismissal
 
-OFFICE, CHANGE = "office", "change"
+OFFICE = "office"
+CHANGE = "change"
 
 
 @dataclass(frozen=True)

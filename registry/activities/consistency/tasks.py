@@ -49,17 +49,17 @@ class InconsistencyTasks(TaskSource):
         for misfit in queries.of_user(self.user, self.day, self.trail):
             if side := queries.task_side(self.user, own, misfit):
                 together[side == queries.OWN, _line_key(misfit, side)].append(misfit)
-        for (mine, key), its in list(together.items()):
-            if key and len(urls := {one.url for one in its}) == 1 and key not in urls:  # the cause has only one row
-                together[mine, its[0].url] += together.pop((mine, key))
+        for (mine, key), group in list(together.items()):
+            if key and len(urls := {one.url for one in group}) == 1 and key not in urls:  # the cause has only one row
+                together[mine, group[0].url] += together.pop((mine, key))
         waited_for = {CHANGE} if is_office else {CHANGE, OFFICE}
         lines = [
             InconsistencyTask(
-                mine, _task(its, url, self.day, waited_for, is_own=mine), _department(its), _only_row(its)
+                mine, _task(group, url, self.day, waited_for, is_own=mine), _department(group), _only_row(group)
             )
             if url
-            else InconsistencyTask(mine, _summary(its, mine))
-            for (mine, url), its in together.items()
+            else InconsistencyTask(mine, _summary(group, mine))
+            for (mine, url), group in together.items()
         ]
         return sorted(lines, key=_sort_key)
 
@@ -104,7 +104,7 @@ def _line_key(misfit: Inconsistency, side: str) -> str:
 
 
 def _only_row(misfits: Sequence[Inconsistency]) -> Model | None:
-    return misfits[0].row if len({one.url for one in misfits}) == 1 else None
+    return misfits[0].row if len({misfit.url for misfit in misfits}) == 1 else None
 
 
 def _department(misfits: Sequence[Inconsistency]) -> str:

@@ -67,7 +67,7 @@ def _exclude_decided(found: Found, *, scheduled: bool) -> Found:
         for cause, completed_on, chosen, kept in updates.values_list("cause", "completed_on", "chosen", "kept")
         for key in (*kept, *(chosen if scheduled and completed_on is None else ()))
     }
-    left = {cause: [one for one in its if (cause.key, one.key) not in settled] for cause, its in found.items()}
+    left = {cause: [one for one in copies if (cause.key, one.key) not in settled] for cause, copies in found.items()}
     return {cause: entries for cause, entries in left.items() if entries}
 
 

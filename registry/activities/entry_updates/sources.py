@@ -181,7 +181,8 @@ class CopiedFactSource:
         """
         if not self.has_changed:
             return {}
-        columns, days = [*self.fields, *self.reads], sorted({today, *(day for day in self.days if day > today)})
+        columns = [*self.fields, *self.reads]
+        days = sorted({today, *(day for day in self.days if day > today)})
         rows = self.rows(today).order_by()
         if identity is not None:
             rows = rows.filter(**{self.register.identity: identity})
@@ -228,7 +229,8 @@ class CopiedFactSource:
             yield from found
 
     def _add(self, found: dict[Cause, dict[int, OutdatedEntry]], held: Row, days: Sequence[date]) -> None:
-        first, identity = max(days[0], held.valid_from or date.min), getattr(held, self.register.identity)
+        first = max(days[0], held.valid_from or date.min)
+        identity = getattr(held, self.register.identity)
         for one in self._found(held, [first, *(day for day in days if first < day < (held.valid_to or date.max))]):
             new = OutdatedEntry(type(self), identity, held.name, held.department_id)
             entry = found.setdefault(one.cause, {}).setdefault(identity, new)

@@ -37,7 +37,9 @@ def entry_update_list(request: SignedInRequest) -> HttpResponse:
 
     Such a change, like a reorganization, has made the text of entries outdated.
     """
-    waiting = [(cause, queries.count_summary(its)) for cause, its in queries.waiting(timezone.localdate()).items()]
+    waiting = [
+        (cause, queries.count_summary(entries)) for cause, entries in queries.waiting(timezone.localdate()).items()
+    ]
     updates = EntryUpdate.objects.prefetch_related("steps").order_by("-pk")
     return render(request, "registry/entry_update_list.html", {"waiting": waiting, "updates": updates})
 

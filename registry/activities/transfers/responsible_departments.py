@@ -30,10 +30,8 @@ def current_owner_map(activity: int) -> dict[int, int]:
 
     Both the stored transfers and department splits count. Takes two queries if nothing ever moved.
     """
-    moved, split = (
-        owners_after_transfers(list(ActivityTransfer.objects.completed().filter(activity=activity))),
-        owners_after_splits(activity),
-    )
+    moved = owners_after_transfers(list(ActivityTransfer.objects.completed().filter(activity=activity)))
+    split = owners_after_splits(activity)
     return {giver: split.get(heir, heir) for giver, heir in moved.items()} | split
 
 

@@ -182,7 +182,8 @@ def correct_personal_file(
     If `activities` is None, the links stay unchanged. The public entry shows the correction only after its amendment
     (修正).
     """
-    write, parts = WriteContext(actor, FILES.correct, reason), None if activities is None else set(activities)
+    write = WriteContext(actor, FILES.correct, reason)
+    parts = None if activities is None else set(activities)
     return follow_split(corrections.correct(FILES, version, write, values=values, lock=lock, parts=parts), write)
 
 

@@ -51,9 +51,9 @@ class Menu(NamedTuple):
     corrections: Sequence[MenuOption] = ()
 
 
-def change_menu_actions(its: Timeline) -> list[str]:
+def change_menu_actions(timeline: Timeline) -> list[str]:
     """Return the actions of the register `its` whose permissions `change_menu` needs to check."""
-    return [its.revise, *its.endings, services.SUBMIT]
+    return [timeline.revise, *timeline.endings, services.SUBMIT]
 
 
 def plan_url(plan: Plan, *, calls_off: bool = False) -> str:
@@ -79,15 +79,15 @@ def change_menu(
     """
     if not versions:
         return Menu([])
-    its = timeline_of(versions[0])
+    timeline = timeline_of(versions[0])
     is_office = rules.may(user, "accept_plan_change")
-    known = sorted(its.plans(versions, date.min if is_office else today - _RECENT), key=lambda plan: plan.day)
+    known = sorted(timeline.plans(versions, date.min if is_office else today - _RECENT), key=lambda plan: plan.day)
     plans = [plan for plan in known if plan.day > today]
     by_day = {one.valid_from: one for one in sorted(versions, key=lambda one: one.pk) if one.valid_from}
     line = lasting([by_day[day] for day in sorted(by_day) if by_day[day].valid_to != day])
-    allowed = rules.allowed(user, change_menu_actions(its), line[0]) if allowed is None else allowed
+    allowed = rules.allowed(user, change_menu_actions(timeline), line[0]) if allowed is None else allowed
     goes_on = bool(line) and (line[-1].valid_to or date.max) > today and not is_busy
-    options = list(_change_options(its, line)) if goes_on and its.revise in allowed else []
+    options = list(_change_options(timeline, line)) if goes_on and timeline.revise in allowed else []
     changes = (
         list(services.plan_changes_for_entry(versions[0]).filter(Q(day__gt=today) | Q(status__in=HANDED_ON)))
         if was_changed and (known or is_office)
@@ -101,15 +101,17 @@ def change_menu(
         day = format_date(plan.day - plan.offset)
         options.append(MenuOption(f"{plan.event}の日（{day}）が変わる", "日付の変更", plan_url(plan)))
         if plan.is_end:
-            options.append(MenuOption(f"{its.end}せずに続ける", f"{its.end}の取りやめ", plan_url(plan, calls_off=True)))
+            options.append(
+                MenuOption(f"{timeline.end}せずに続ける", f"{timeline.end}の取りやめ", plan_url(plan, calls_off=True))
+            )
         elif plan.is_start:
             words = f"{plan.event}しないことになった（{day}の予定）"
             options.append(MenuOption(words, f"{plan.event}の取りやめ", plan_url(plan, calls_off=True)))
-    ending = next((one for one in its.endings if one in allowed), None)
+    ending = next((one for one in timeline.endings if one in allowed), None)
     if goes_on and ending and not any(one.is_end for one in plans):
         last = [line[0], *(one for one in line if not getattr(one, "moved", False))][-1]
-        after = "" if last == line[0] or its.names_last_day else f"（{format_date(last.valid_from)}より後）"
-        options.append(MenuOption(f"終了する{after}", its.steps[ending], its.url(last, ending)))
+        after = "" if last == line[0] or timeline.names_last_day else f"（{format_date(last.valid_from)}より後）"
+        options.append(MenuOption(f"終了する{after}", timeline.steps[ending], timeline.url(last, ending)))
     if is_office and changes and not waiting and changes[0].is_undoable:
         options.append(
             MenuOption("予定の変更が誤りだった", changes[0].title, reverse("undo_plan_change", args=[changes[0].pk]))
@@ -132,7 +134,7 @@ def _correction_options(plans: Sequence[Plan], today: date) -> Iterator[MenuOpti
         yield MenuOption("同じものを重複して登録していた", LATE_ACTIONS[STRIKE_DUPLICATE], url)
 
 
-def _change_options(its: Timeline, line: Sequence[Version]) -> Iterator[MenuOption]:
+def _change_options(timeline: Timeline, line: Sequence[Version]) -> Iterator[MenuOption]:
     """Yield a "content changes" menu option for the first version in `line` and each later one that a person submitted.
 
     `line` is a register entry's versions in date order. Each needs its own option, because a change is drafted from the
@@ -140,8 +142,10 @@ def _change_options(its: Timeline, line: Sequence[Version]) -> Iterator[MenuOpti
     """
     first, *later = [line[0], *(one for one in line[1:] if not getattr(one, "moved", False))]
     before = f"（{format_date(later[0].valid_from)}より前から）" if later else ""
-    yield MenuOption(f"内容が変わる{before}", its.steps[its.revise], its.url(first, its.revise))
+    yield MenuOption(f"内容が変わる{before}", timeline.steps[timeline.revise], timeline.url(first, timeline.revise))
     for one in later:
         yield MenuOption(
-            f"内容が変わる（{format_date(one.valid_from)}以後）", its.steps[its.revise], its.url(one, its.revise)
+            f"内容が変わる（{format_date(one.valid_from)}以後）",
+            timeline.steps[timeline.revise],
+            timeline.url(one, timeline.revise),
         )

@@ -67,7 +67,7 @@ def records_ending_with(request: RegisterVersion, on: date | None = None) -> lis
     """
     if not (hasattr(request, "activity") and (day := on or request.ends_on)):
         return []
-    return [row for its in TIMELINES.values() for row in its.ending_with(request, day)]
+    return [row for register in TIMELINES.values() for row in register.ending_with(request, day)]
 
 
 def page_of(version: RegisterVersion) -> str:
@@ -94,11 +94,11 @@ def submit[Version: RegisterVersion](version: Version, *, actor: Actor, to: Stat
     """
     version, parts = _locked(version, actor, "submit")
     for part in _permitted_parts(actor, "submit", parts, version):
-        its = register_of(part)
-        if not part.ends_on and (labels := its.missing_labels(part)):
-            whose = f"{its.noun}「{part.name}」の" if len(parts) > 1 else ""
+        register = register_of(part)
+        if not part.ends_on and (labels := register.missing_labels(part)):
+            whose = f"{register.noun}「{part.name}」の" if len(parts) > 1 else ""
             raise DomainError(f"提出するには、{whose}{'、'.join(labels)}の入力が必要です。")
-        validate_and_save(part, WriteContext(actor, its.submit, ""), status=to, return_reason="")
+        validate_and_save(part, WriteContext(actor, register.submit, ""), status=to, return_reason="")
     return version
 
 
@@ -155,7 +155,8 @@ def send_back[Version: RegisterVersion](version: Version, *, reason: str, actor:
     """
     version, parts = _locked(version, actor, "send_back")
     for part in (one for one in parts if one.status != Status.DRAFT):
-        part.status, part.return_reason = Status.DRAFT, reason
+        part.status = Status.DRAFT
+        part.return_reason = reason
         write = WriteContext(actor, action(part, "send_back"), reason)
         part.save_as(actor, action=write.action, reason=reason)
         end_review(part.comments.all(), write, is_returned=True)

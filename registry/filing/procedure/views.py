@@ -128,8 +128,8 @@ class RequestAbolitionView(AbolishView):
         """Return the page for accepting the abolition request if the user may do so, or else the
         register entry's page.
         """
-        its = transitions.register_of(result)
-        return its.url(result, its.register if rules.may_on(self.user, its.register, result) else "")
+        register = transitions.register_of(result)
+        return register.url(result, register.register if rules.may_on(self.user, register.register, result) else "")
 
 
 class CorrectView(ServiceFormView):

@@ -36,8 +36,8 @@ def undo_withdrawal(version: Version, *, reason: str, actor: Actor) -> Version:
     else:
         parts = _withdrawn_with(version)
     for part in parts:
-        its = transitions.register_of(part)
-        _revive(its, part, replace(write, action=its.undo_withdrawal))
+        part_register = transitions.register_of(part)
+        _revive(part_register, part, replace(write, action=part_register.undo_withdrawal))
     version.refresh_from_db()
     return version
 

@@ -219,7 +219,8 @@ class _ActivityCell(Text):
     """Base widget for a cell that identifies the activity in `attribute`. `book` is set before the rows are read."""
 
     book: ActivityLookup
-    is_said_once, kind = True, ValueKind.NAME
+    is_said_once = True
+    kind = ValueKind.NAME
 
     def __init__(self, attribute: str) -> None:
         super().__init__()

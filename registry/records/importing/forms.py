@@ -86,7 +86,8 @@ class MigrateRecordForm(_PartialRecordForm):
             self.fields["last_inspected_on"] = date_field(
                 "前回の実地検査日", required=False, help_text="空欄の場合は、次回の実地検査の期限を本日から数えます。"
             )
-        content, other = content_fields(kind), legacy_import.other_party_field(kind)
+        content = content_fields(kind)
+        other = legacy_import.other_party_field(kind)
         self.needed = frozenset([other] if kind is OUTSOURCING else [other, *content])
         self.optional_notes = self.optional_notes | dict.fromkeys(content, "件名、委託内容、委託理由のいずれかは必須")
         first = ["business", "department", other, *content, "start", "end", "registered_on", *completion.COUNCIL_FIELDS]

@@ -271,7 +271,8 @@ class PageForm:
         answer = [code for code in question.answer(self.record) if code != stored_answers.LEFT_OPEN]
         answer = [stored_answers.UNCONFIRMED] if answer == [stored_answers.UNPRINTED] else answer
         labels = question.choice_labels
-        own, ticked = question.own_words(answer), [one if one in labels else stored_answers.OTHER for one in answer]
+        own = question.own_words(answer)
+        ticked = [one if one in labels else stored_answers.OTHER for one in answer]
         self.form.fields[question.key] = (forms.MultipleChoiceField if question.multiple else forms.ChoiceField)(
             label=question.label,
             choices=list(labels.items()),

@@ -8,7 +8,8 @@ from nerima_core.web.interview import fixture
 
 Stored = Mapping[str, Sequence[str]]
 
-OTHER, UNCONFIRMED = "other", "unconfirmed"
+OTHER = "other"
+UNCONFIRMED = "unconfirmed"
 OTHER_TEXT_PREFIX = f"{OTHER}:"  # prefix of the free text entered for "other"
 LEFT_OPEN = "left_open"  # skipped: counts as unconfirmed (未確認), but no cell prints it
 UNPRINTED = "unprinted"  # 未確認 that its cell does not print; earlier releases stored and printed UNCONFIRMED
@@ -55,7 +56,9 @@ def merged(own: Stored, old: Stored, new: Stored) -> dict[str, list[str]]:
 
     Answers that apply to one filing only are not taken from `old` or `new`.
     """
-    answers, before, after = read(own), inheritable_answers(old), inheritable_answers(new)
+    answers = read(own)
+    before = inheritable_answers(old)
+    after = inheritable_answers(new)
     taken = {key: after.get(key, []) for key in before | after if answers.get(key) == before.get(key)}
     return {key: answer for key, answer in (answers | taken).items() if answer or key not in taken}
 

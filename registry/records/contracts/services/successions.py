@@ -79,7 +79,8 @@ def undo_partner_rename(partner: Partner, *, reason: str, lock: int, actor: Acto
     lock_partner_names()
     partner = lock_and_authorize(partner, actor, "undo_partner_rename")
     partner.check_lock(lock)
-    wrong, before = partner.name, previous_name(partner)
+    wrong = partner.name
+    before = previous_name(partner)
     if not before:
         raise DomainError(NOT_RENAMED)
     for update in updates_undone_with_rename(partner):

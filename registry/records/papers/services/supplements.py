@@ -73,7 +73,8 @@ def submit_papers(proposal: Proposal, *, actor: Actor) -> Proposal:
     If nobody has that role, the privacy office is notified. Raises DomainError if there is no such paper or one is
     unfinished.
     """
-    proposal, today = lock_and_authorize(proposal, actor, "submit_papers"), timezone.localdate()
+    proposal = lock_and_authorize(proposal, actor, "submit_papers")
+    today = timezone.localdate()
     papers = list(proposal.papers.in_use().filter(is_supplement=True))
     if not papers:
         raise DomainError("提出する資料がありません。「資料を追加」で作成してから提出してください。")

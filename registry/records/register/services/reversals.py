@@ -151,7 +151,9 @@ def undo_completion(record: Any, *, names: Collection[str], reason: str, actor: 
 
 
 def _empty(record: Any, undo: str, names: Collection[str], reason: str, actor: Actor) -> Any:
-    kind, before, blanks = kind_of(record), columns_of(record), undoable_fields(record, undo)
+    kind = kind_of(record)
+    before = columns_of(record)
+    blanks = undoable_fields(record, undo)
     chosen = list(names)
     period = kind.period(record)
     if not chosen or not set(chosen) <= set(blanks):

@@ -46,7 +46,8 @@ def available_undo_actions(
 
     `entries` is the record's history.
     """
-    found, taken = set(allowed) & set(possible_undo_actions(record)), {entry.action for entry in entries}
+    found = set(allowed) & set(possible_undo_actions(record))
+    taken = {entry.action for entry in entries}
     for undo, step in reversals.FILLED_BY.items():
         if undo in found and not (step in taken and reversals.undoable_fields(record, undo)):
             found.remove(undo)

@@ -9,6 +9,8 @@ from django.urls import reverse
 from django.utils import timezone
 
 from councils.models import Meeting, MeetingStatus
+from nerima_core.common import fiscal_year
+from nerima_core.common.working_days import is_closed, working_day_on_or_after
 from nerima_core.organization.models import User
 from nerima_core.printing import sheets
 from nerima_core.signin.demo import demo_tour
@@ -86,10 +88,14 @@ def mend(visitor, title):
 def hold_and_prepare(visitor, to_open, to_prepare):
     opening = open_task(visitor, to_open)
     assert "定足数に不足" not in opening.response.text
-    press(visitor, opening, "開会")
-    assert Meeting.objects.get(status=MeetingStatus.OPEN).held_on == timezone.localdate()
+    due, coming = Meeting.objects.filter(status=MeetingStatus.PREPARING).order_by("held_on")
+    for meeting in (due, coming):
+        assert (is_closed(meeting.held_on), meeting.papers_due_on < meeting.held_on) == (False, True)
+    today = timezone.localdate()
+    if working_day_on_or_after(fiscal_year.first_day(fiscal_year.of(today))) <= today:
+        press(visitor, opening, "開会")
+        assert Meeting.objects.get(status=MeetingStatus.OPEN) == due
 
-    coming = Meeting.objects.get(held_on__gt=timezone.localdate())
     before = coming.items.count()
     press(visitor, open_task(visitor, to_prepare), "電子計算組織の結合について")
     assert coming.items.count() == before + 1

@@ -142,7 +142,7 @@ def check_open_cases(today):
     referral = Referral.objects.get(answered_on=None)
     assert (referral.department.name, today <= referral.due_on < referral.case.due_on) == ("収納課", True)
     assert sum(bool(one.record.contract_renewal) for one in contracts_of(referral.department, today)) == 4
-    meeting = Meeting.objects.get(held_on__gt=today)
+    meeting = Meeting.objects.filter(held_on__gt=today).latest("held_on")
     assert (meeting.term.holds(today), meeting.attendances.seated().count()) == (True, 12)
     assert {seat.member.surname[:2] for seat in Appointment.objects.as_of(today)} == {"見本"}
     assert Assessment.objects.running().count() == Audit.objects.filter(status=AuditStatus.PLANNED).count() == 1

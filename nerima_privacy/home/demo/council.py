@@ -1,4 +1,4 @@
-"""A sample council term (期) with its members and three meetings: a past one, one today and an upcoming one."""
+"""A sample council term (期) with its members and three meetings: a closed one, one to open and an upcoming one."""
 
 from collections.abc import Sequence
 from datetime import date, time
@@ -24,6 +24,7 @@ from councils.models import (
 from councils.papers import services as papers
 from councils.papers.proposal_papers import add_filing_papers
 from nerima_core.common import fiscal_year
+from nerima_core.common.working_days import working_day_on_or_after
 from nerima_core.history.bulk import create_all_as, save_all_as
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.demo import SAMPLE
@@ -44,7 +45,7 @@ def load_council(scenario: Scenario, proposals: Sequence[Proposal]) -> None:
     _end_known_term()
     term = _term(scenario)
     _held_meeting(scenario, term)
-    _todays_meeting(scenario, term)
+    _meeting_to_open(scenario, term)
     _coming_meeting(scenario, term, proposals)
     term.body.store_as(SYSTEM, action=ACTION, hears_activities_from=scenario.ago(90))
 
@@ -102,12 +103,13 @@ def _held_meeting(scenario: Scenario, term: Term) -> None:
     meetings.close_meeting(meeting, starts_at=OPENS_AT, ends_at=CLOSES_AT, actor=SYSTEM, observers=0)
 
 
-def _todays_meeting(scenario: Scenario, term: Term) -> None:
-    """Create a sample council meeting dated today, with its agenda and the members' replies.
+def _meeting_to_open(scenario: Scenario, term: Term) -> None:
+    """Create a sample council meeting that is ready to be opened, with its agenda and the members' replies.
 
-    It is dated today even on a holiday, because a meeting cannot be opened before its day.
+    On a holiday it is dated the last working day, because a meeting cannot be opened before its day. Until the fiscal
+    year has had a working day, it is dated the first one.
     """
-    meeting = _meeting(term, scenario.today, scenario.before(PAPERS_DUE_DAYS_AGO))
+    meeting = _meeting(term, working_day_on_or_after(scenario.ago(0)), scenario.before(PAPERS_DUE_DAYS_AGO))
     block = agenda.add_block(meeting, kind=BlockKind.REPORT, actor=SYSTEM)
     office = scenario.departments["disclosure"]
     for report in scenario.data["reports_of_today"]:

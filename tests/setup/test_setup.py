@@ -5,6 +5,7 @@ import re
 import resource
 import shutil
 import subprocess
+import sys
 import tempfile
 import venv
 from collections.abc import Iterator
@@ -114,7 +115,18 @@ def test_an_older_python_is_refused_before_anything_is_installed(project, tmp_pa
     monkeypatch.setenv("PYTHON", str(tmp_path / "old-python"))
     refused = run(project)
     assert (refused.returncode, "Python 3.14 以降" in refused.stderr) == (1, True)
+    assert "https://www.python.org/downloads/" in refused.stderr
     assert not (project / "var").exists()
+
+
+def test_a_later_python_is_found_beside_the_systems_old_one(project, tmp_path, monkeypatch):
+    for name in ("python3", "python3.14"):  # the second is a version manager's shim of a Python that is not selected
+        script(tmp_path / name, "exit 1")
+    (tmp_path / "python3.15").symlink_to(os.path.realpath(sys.executable))
+    monkeypatch.setenv("PATH", f"{tmp_path}:{os.environ['PATH']}")
+    monkeypatch.delenv("PYTHON", raising=False)
+    assert run(project).returncode == 0
+    assert (project / "var/venv/bin/python").samefile(sys.executable)
 
 
 def test_an_environment_of_an_older_python_is_made_anew(ready):
@@ -122,7 +134,7 @@ def test_an_environment_of_an_older_python_is_made_anew(ready):
     python.unlink()
     script(python, f'[ "$1" != -c ] && echo "pip from {ready}/var/venv"')
     assert run(ready).returncode == 0
-    assert subprocess.check_output([python, "--version"], text=True).startswith("Python 3.14.")
+    assert subprocess.run([python, "-c", "import sys; assert sys.version_info >= (3, 14)"], check=False).returncode == 0
 
 
 def test_an_environment_with_everything_serves_too(ready):

@@ -8,6 +8,8 @@ from playwright.sync_api import expect
 from registry.records.models import LinkageVersion
 from tests.e2e import pictures
 from tests.e2e.access import axe_findings
+from tests.e2e.filing import open_from_the_menu
+from tests.e2e.leading import follow
 from tests.printing.papers import poppler, text_of
 from tests.wards import add_samples
 
@@ -42,8 +44,21 @@ def test_the_homes_of_the_demo_have_work_and_no_axe_finding(ward, settings, tmp_
     expect(head.locator(".margin-sheet").first).to_contain_text("第５号様式")
     ward.picture(head, "head-approve")
 
+    answer_the_question(ward)
     take_the_tour(ward)
     print_the_form(tmp_path / "form5.pdf")
+
+
+def answer_the_question(ward):
+    page = ward.window("kokai-tanto")
+    page.goto("/")
+    open_from_the_menu(page, "外部委託")
+    follow(page.get_by_role("link", name="集計", exact=True))
+    page.get_by_label("行", exact=True).select_option(label="部")
+    page.get_by_label("列", exact=True).select_option(label="要配慮個人情報")
+    follow(page.get_by_role("button", name="集計", exact=True))
+    expect(page.locator(".tally tr.is-total td").last).to_have_text("611")
+    ward.picture(page, "tour-answer")
 
 
 def take_the_tour(ward):

@@ -33,6 +33,13 @@ def request_cache_scope() -> Iterator[None]:
         yield
 
 
+@contextmanager
+def separate_request_cache() -> Iterator[None]:
+    """Give the block an empty cache in place of the active one, so that it runs every query that it depends on."""
+    with _RESULTS.set(None if _RESULTS.get() is None else {}):
+        yield
+
+
 def with_request_cache(view: Callable[..., Any]) -> Callable[..., Any]:
     """Decorate a view so that its GET requests, including template rendering, run inside `request_cache_scope`."""
 

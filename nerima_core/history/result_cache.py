@@ -16,6 +16,7 @@ from django.db import connection
 from django.db.models import BooleanField, Exists, QuerySet
 from django.db.models.expressions import RawSQL
 
+from nerima_core.common.request_cache import separate_request_cache
 from nerima_core.history import chain
 from nerima_core.history.links import Link
 from nerima_core.history.point_in_time import IS_READING_PAST
@@ -192,7 +193,7 @@ def _computed(compute: Callable[[], Any], last: Position | None, ignoring: set[s
         _READ.get().update(columns_read_by(sql))
         return execute(sql, *rest)
 
-    with connection.execute_wrapper(note_tables):
+    with connection.execute_wrapper(note_tables), separate_request_cache():
         result = compute()
     return _new_entry(result, read, last, ignoring)
 

@@ -7,6 +7,7 @@ from django.db import transaction
 from django.db.models import Exists, OuterRef
 from django.db.models.functions import ExtractYear
 
+from nerima_core.common.request_cache import request_cache_scope, request_cached
 from nerima_core.history.result_cache import ExistenceCache, ResultCache
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
@@ -63,6 +64,17 @@ def test_probes_ask_again_only_what_a_write_has_touched_and_an_enclosing_result_
         assert probes.with_rows(asked, {}) == {sections, users}
     assert "organization_department" not in queries[1]["sql"]
     assert count() == 2
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_result_depends_on_what_the_request_had_already_cached():
+    department, memo = DepartmentFactory(), ResultCache()
+    count = request_cached(Department.objects.count)
+    with request_cache_scope():
+        before = count()
+        assert memo.get("all", count) == before
+    DepartmentFactory(parent=department.parent, name="税務課")
+    assert memo.get("all", count) == before + 1
 
 
 @pytest.mark.django_db(transaction=True)

@@ -10,10 +10,13 @@ from councils.agenda.candidates import asked_too_late, candidates
 from councils.agenda.lawful import consults_on_files
 from councils.agenda.services.carry_overs import carried_over
 from councils.models import AgendaItem, BlockKind, Meeting
+from nerima_core.common import municipality
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
+from nerima_core.history.result_cache import ResultCache
 from nerima_core.history.write_context import Actor
 from nerima_core.organization import rules
+from nerima_core.organization.models import User
 from registry.records.models import Proposal
 
 _REPORTED_INSTEAD = (
@@ -45,6 +48,9 @@ class WaitingMatter:
         return not (self.caution or self.obstacle)
 
 
+_SHOWN: ResultCache[list[WaitingMatter]] = ResultCache()
+
+
 def proposal_key(pk: int) -> str:
     return f"proposal-{pk}"
 
@@ -64,6 +70,16 @@ def waiting_matters(meeting: Meeting, actor: Actor, day: date) -> list[WaitingMa
     ]
     others = [_other(matter, meeting) for matter in matters.pending_matters_for(meeting, day)]
     return [*carried, *_proposals(meeting, actor), *others]
+
+
+def cached_waiting_matters(meeting: Meeting, user: User, day: date) -> list[WaitingMatter]:
+    """Return `waiting_matters` for display. Callers must not use their `source`, which requests share."""
+
+    def read() -> list[WaitingMatter]:
+        # The meeting is loaded again, so that a change to it also expires the result.
+        return waiting_matters(Meeting.objects.select_related("body").get(pk=meeting.pk), user, day)
+
+    return _SHOWN.get((meeting.pk, user.pk, rules.reach(user), day, municipality.last_read()), read)
 
 
 def _proposals(meeting: Meeting, actor: Actor) -> list[WaitingMatter]:

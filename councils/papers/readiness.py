@@ -75,6 +75,8 @@ def outdated_contents(meeting: Meeting, parts: Sequence[Part], paper: MeetingPap
     if paper is None and (stale := agenda_changes(meeting, parts)):
         words = f"{summary(stale)}会議の「準備」で「{REFRESH}」を押してください。"
         found.append(Blocker(words, reverse("view_agenda", args=[meeting.pk]), action="refresh_agenda"))
+    if not proposals:
+        return found
     for kind in KINDS.values():
         sheets = [*kind.model.objects.filter(proposal__in=proposals, status__in=UNDECIDED).select_related("proposal")]
         for sheet, values in zip(sheets, facts.outdated(sheets, timezone.localdate()), strict=True):

@@ -18,7 +18,7 @@ from councils.announcements.contents import describe_unannounced
 from councils.meetings.agenda_rows import agenda_rows
 from councils.meetings.errors import NoBodyRule
 from councils.meetings.letter_status import LetterCell, letter_cells
-from councils.meetings.pending_items import WaitingMatter, waiting_matters
+from councils.meetings.pending_items import WaitingMatter, cached_waiting_matters
 from councils.meetings.quorum import needed_of
 from councils.meetings.roster import AmbiguousTermError, roster_of
 from councils.meetings.sections import PREPARATION
@@ -76,7 +76,7 @@ def preparation_page(
     packet = page.packet_card()
     opening = page.steps.opening()
     changes = agenda_changes(meeting, page.parts, hidden=page.hidden)
-    waiting_lines = waiting_matters(meeting, request.user, page.today) if "put_on_agenda" in page.may else []
+    waiting_lines = cached_waiting_matters(meeting, request.user, page.today) if "put_on_agenda" in page.may else []
     waiting = _waiting(meeting, waiting_lines, request.GET.get("chosen", ""))
     steps = [notice.step, *(cell.step for cell in letters.values() if cell.step)]
     # A document awaiting approval (決裁) has no button, but it still blocks the steps after it.

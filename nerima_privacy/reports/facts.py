@@ -18,11 +18,12 @@ from incidents.models import Statement, YearlyTable
 from incidents.publication import left_out, yearly
 from incidents.publication import sheets as yearly_table
 from nerima_core.common import fiscal_year
-from nerima_core.common.municipality import current
-from nerima_core.common.request_cache import request_cached
+from nerima_core.common.municipality import current, last_read
+from nerima_core.common.request_cache import remember, request_cached
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.models import Mode, approval_mode
 from nerima_core.dispatches.services.locks import dispatch_for_draft
+from nerima_core.history.result_cache import ResultCache
 from nerima_core.organization import features
 from nerima_privacy.reports.models import AnnualReport, ReportedRegister
 from nerima_privacy.reports.provenance import Declarations, Provenance
@@ -44,6 +45,7 @@ STOCKS: Mapping[str, Any] = {
 }
 # Which published entries residents could read on a day; `public` adds its condition while it starts.
 READABLE: list[Callable[[date], Q]] = []
+_COUNTS: ResultCache[tuple[object, object]] = ResultCache()
 
 
 @dataclass(frozen=True)
@@ -120,7 +122,8 @@ def facts_of(year: int, *, as_recorded: bool = False, declarations: Declarations
     `as_recorded`: the incidents as the log is now, also where 表6 was issued.
     """
     declarations = declarations or Declarations()
-    table, reviews, asked, persons = _registers(year)
+    table = _yearly_table(year)
+    reviews, asked, persons = _registers(year)
     incidents = yearly_table.as_it_stands(table) if as_recorded else yearly_table.values(table)
     # A year without a request may have a complaint about an earlier one.
     is_exhaustive = asked.appealed > 0 and "requests" in declarations.declared(year)
@@ -180,11 +183,24 @@ def _with_final_table(facts: Facts) -> Facts:
     return replace(facts, provenance=final)
 
 
+def reuse_counts(year: int) -> None:
+    """Fill the request's cache with the year's counts, which are kept for all users until a register changes."""
+    registers, held = _COUNTS.get((year, last_read()), lambda: (_registers(year), stocks(year - 1, year)))
+    remember(_registers, registers, year)
+    remember(stocks, held, year - 1, year)
+
+
 @request_cached
-def _registers(year: int) -> tuple[YearlyTable, list[Reviewed] | None, Figures, Totals]:
+def _yearly_table(year: int) -> YearlyTable:
+    table: YearlyTable = YearlyTable.objects.of_year(year)
+    return table
+
+
+@request_cached
+def _registers(year: int) -> tuple[list[Reviewed] | None, Figures, Totals]:
     """The page of an issued report counts its year twice: for its checks, and for 正誤."""
     reviews = assessments.reviewed_in(year) or ([] if assessments.has_reviews_by(fiscal_year.last_day(year)) else None)
-    return YearlyTable.objects.of_year(year), reviews, figures_of(year, even_empty=True)[year], surveys.totals(year)
+    return reviews, figures_of(year, even_empty=True)[year], surveys.totals(year)
 
 
 @request_cached

@@ -9,6 +9,7 @@ from django.core.management import call_command
 from django.urls import reverse
 from docx import Document
 
+from nerima_core.history.result_cache import ResultCache
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role, User
 from nerima_core.printing.layouts import read_seeds
@@ -23,6 +24,7 @@ from nerima_privacy.reports.texts import FIGURES, WORDS, pieces, unknown_places
 from registry.activities.services import abolish_activity
 from registry.file_register.kinds import PublicRegister
 from registry.file_register.models import PublicEntry
+from tests.ending import end_transaction
 from tests.exported import read_table
 from tests.file_register.factories import entry_of_old, registered_file
 from tests.printing.papers import fold, source, text_of
@@ -126,6 +128,24 @@ def test_the_register_of_small_files_is_not_counted_as_the_acts(ward):
     assert published() == before + 1
 
 
+def test_the_page_counts_a_year_again_only_after_a_change(ward):
+    office = Visitor(User.objects.filter(assignments__role=Role.OFFICE).earliest("pk"))
+
+    def figures():
+        return office.client.get(URL, {"year": 2023, "export": "csv-utf8"}).content
+
+    end_transaction()
+    ResultCache.forget_all()
+    first = statements(lambda: office.get(f"{URL}?year=2023"))
+    assert statements(lambda: office.get(f"{URL}?year=2023")) <= first - 10
+    before = figures()
+    registered_activity()
+    end_transaction()
+    after = figures()
+    ResultCache.forget_all()
+    assert before != after == figures()
+
+
 def test_a_business_counts_for_the_year_if_it_is_in_force_on_march_31(ward):
     before = stocks(2023)[2023]["activities"]
     for abolished_on, more in ((date(2024, 3, 31), 0), (date(2024, 4, 1), 1)):
@@ -172,6 +192,7 @@ def test_the_tables_are_files_too(ward):
 
 def test_the_page_asks_as_much_of_a_full_year_as_of_an_empty_one(ward):
     office = Visitor(User.objects.filter(assignments__role=Role.OFFICE).earliest("pk"))
+    ResultCache.forget_all()
     full, empty = (statements(lambda year=year: office.get(f"{URL}?year={year}")) for year in (2021, 2022))
     assert empty <= full <= MOST_ON_THE_PAGE
     assert statements(lambda: annual_report(2021)) <= MOST_IN_THE_DATA

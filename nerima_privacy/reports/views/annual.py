@@ -32,7 +32,7 @@ from nerima_privacy.reports.carry_over_forms import ReportFiguresForm
 from nerima_privacy.reports.checks import checks, mismatches, open_figures
 from nerima_privacy.reports.corrections import corrections
 from nerima_privacy.reports.exports import FIGURES, INCIDENTS, figure_rows
-from nerima_privacy.reports.facts import PAPER_KIND, Facts, draft_facts, facts_to_issue
+from nerima_privacy.reports.facts import PAPER_KIND, Facts, draft_facts, facts_to_issue, reuse_counts
 from nerima_privacy.reports.forms import EditReportForm, IssueReportForm
 from nerima_privacy.reports.links import links_of
 from nerima_privacy.reports.models import AnnualReport
@@ -55,6 +55,7 @@ def annual_report(request: HttpRequest) -> HttpResponse:
     year, years, year_error = choose_year(request.GET.get("year", ""), today)
     report = AnnualReport.objects.of_year(year)
     declarations = Declarations()
+    reuse_counts(year)
     facts = draft_facts(year, declarations)
     told = report.printed["sheet"] if report.printed else sheets.as_it_stands(report, facts)
     if list_exports.requested_format(request) and not year_error:

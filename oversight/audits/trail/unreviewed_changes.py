@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 from datetime import date
-from functools import reduce
+from functools import cache, reduce
 from operator import or_
 from typing import Any
 
@@ -41,13 +41,30 @@ def without_second_person(since: date, until: date) -> dict[str, list[IndexedCha
 
     Examples are self-approvals and approvals given on paper. Each kind has at most `SHOWN` + 1 changes.
     """
+    # Skip these models, because the step of a proposal or yearly renewal that writes them is listed itself.
+    parts = [model._meta.label_lower for model in _SHEETS]
+    parts += ["records.renewalline", "records.renewalsheetline", "records.periodend"]
+    return _by_kind(since, until, _kinds_without_second_person(), BY_PERSON & ~Q(register__in=parts))
+
+
+def without_procedure(since: date, until: date) -> dict[str, list[IndexedChange]]:
+    """Return the period's changes that bypassed the filing procedure, as a dict by kind, newest first.
+
+    These are imports, including those run by a command, and direct registrations or changes. Each kind has at most
+    `SHOWN` + 1 changes.
+    """
+    return _by_kind(since, until, _kinds_without_procedure(), ~Q(fields=""))
+
+
+@cache  # the conditions never change, and building them takes longer than running them
+def _kinds_without_second_person() -> Mapping[str, Q]:
     issues = Dispatch.history.filter(id=OuterRef("id"), history_id__lt=OuterRef("history_id"), status__in=IN_FORCE)
     issued = Q(status__in=IN_FORCE) & ~Exists(issues)
     asked_and_approved = Q(action__regex="^(approve|register)_", actor=_last_actor(_ASKING))
     asked_and_approved &= Q(actor=_last_actor(f"{_ASKING}|approve_"))
     own_access = Q(user=F("actor"), status=AccessChangeStatus.DONE)
     typed_later = (issued | Q(action="record_approval")) & Q(approval_typed_on__isnull=False)
-    kinds = {
+    return {
         "紙の決裁（事後入力）": Q(reason__contains=SKIPPED, reason__endswith=AFTERWARDS)
         | _history_matches(Dispatch, typed_later),
         "紙の決裁": Q(reason__contains=SKIPPED) | _history_matches(Dispatch, issued & Q(approval=Approval.RECORDED)),
@@ -60,28 +77,19 @@ def without_second_person(since: date, until: date) -> dict[str, list[IndexedCha
             Dispatch, issued & ~Q(approval__in=[Approval.APPROVED, Approval.RECORDED])
         ),
     }
-    # Skip these models, because the step of a proposal or yearly renewal that writes them is listed itself.
-    parts = [model._meta.label_lower for model in _SHEETS]
-    parts += ["records.renewalline", "records.renewalsheetline", "records.periodend"]
-    return _by_kind(since, until, kinds, BY_PERSON & ~Q(register__in=parts))
 
 
-def without_procedure(since: date, until: date) -> dict[str, list[IndexedChange]]:
-    """Return the period's changes that bypassed the filing procedure, as a dict by kind, newest first.
-
-    These are imports, including those run by a command, and direct registrations or changes. Each kind has at most
-    `SHOWN` + 1 changes.
-    """
+@cache
+def _kinds_without_procedure() -> Mapping[str, Q]:
     in_force = Q(valid_from__isnull=False)
     overwritten = reduce(or_, (_history_matches(model, in_force & Q(history_type="~")) for model in _VERSIONS))
     written = reduce(or_, (_history_matches(model, in_force & ~_grants_abolition(model)) for model in _VERSIONS))
     is_known = Q(action__regex=_PROCEDURE) | Q(action__in=[IMPORT, *CORRECTIONS])
-    kinds = {
+    return {
         "取込みによる上書き": Q(action=IMPORT) & overwritten,
         "取込み": _history_matches(ImportRun, Q(action=IMPORT, status=RunState.APPLIED)),
         "直接の登録・変更": BY_PERSON & ~is_known & written,
     }
-    return _by_kind(since, until, kinds, ~Q(fields=""))
 
 
 def _history_matches(model: type[TrackedWrites], condition: Q) -> Q:

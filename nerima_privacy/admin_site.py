@@ -1,6 +1,7 @@
 """管理サイト: Django's admin with the permission table in front of it."""
 
-from typing import Any
+from functools import partial
+from typing import Any, cast
 
 from django.contrib import admin
 from django.contrib.auth import REDIRECT_FIELD_NAME
@@ -8,6 +9,7 @@ from django.contrib.auth.views import redirect_to_login
 from django.http import HttpRequest
 from django.shortcuts import redirect
 from django.urls import reverse
+from django.utils.functional import SimpleLazyObject
 
 from nerima_core.organization import features, rules
 
@@ -36,6 +38,10 @@ class WardAdminSite(admin.AdminSite):
         return request.user.is_authenticated and rules.may(request.user, "admin")
 
     def get_app_list(self, request: HttpRequest, app_label: str | None = None) -> list[dict[str, Any]]:
+        # Django asks for this list on every page, but without the sidebar only the indexes show it.
+        return cast(list[dict[str, Any]], SimpleLazyObject(partial(self._list_apps, request, app_label)))
+
+    def _list_apps(self, request: HttpRequest, app_label: str | None) -> list[dict[str, Any]]:
         """The main tables come first. An app named after a module that is off goes by the tables that are left."""
         found = super().get_app_list(request, app_label)
         if app_label is None:

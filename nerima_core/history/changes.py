@@ -266,7 +266,7 @@ def changes_between_values(history: Any, before: Mapping[str, Any], after: Mappi
 
 def text_of(row: models.Model, field: models.Field) -> str:
     """Return the field's current value on the row, formatted as in its history."""
-    return ValueFormatter(row).shown(field, field.value_from_object(row))
+    return ValueFormatter(row if field.is_relation else None).shown(field, field.value_from_object(row))
 
 
 def _plain(value: object) -> str:

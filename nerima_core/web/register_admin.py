@@ -68,6 +68,9 @@ class RegisterAdminMixin(admin.ModelAdmin):  # type: ignore[type-arg]
             return {}
         listed = self.model.objects.filter(pk__in=[row.pk for row in rows])
         printable = self.get_printable(user, listed).prefetch_related(None)
+        if self.paper_paths == ["pk"]:  # the rows themselves are printed, and they are loaded already
+            keys = set(printable.order_by().values_list("pk", flat=True))
+            return {row.pk: [self.get_print_link(row)] for row in rows if row.pk in keys}
         links = {paper.pk: self.get_print_link(paper) for paper in printable}
         pairs: set[tuple[int, int]] = set()
         for path in self.paper_paths:

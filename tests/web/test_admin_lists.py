@@ -93,7 +93,7 @@ def test_a_row_links_to_what_its_own_page_prints_and_more_rows_cost_no_query():
         with CaptureQueriesContext(connection) as queries:
             client.get(list_url(ActivityVersion))
         counts.append(len(queries))
-    assert counts[0] == counts[1]
+    assert counts[0] == counts[1] <= 11
 
 
 @pytest.mark.postgresql_sweep

@@ -5,7 +5,7 @@ from copy import copy
 from dataclasses import dataclass
 from datetime import date
 
-from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.http import QueryDict
 
 from nerima_core.common import regime
@@ -158,12 +158,13 @@ def _prints(version: PersonalFileVersion, day: date) -> bool:
 
 
 def _business_links(version: PersonalFileVersion, today: date) -> QuerySet:
-    """The businesses of a version, each with its newest name and its coming transfer."""
+    """The businesses of a version, each with its newest name, its abolition and its coming transfer."""
     named = ActivityVersion.objects.filter(
         Q(status=FilingStatus.REGISTERED) | Q(replaces=None), activity=OuterRef("activity")
     )
-    newest = named.order_by(F("valid_from").desc(nulls_last=True)).values("name")[:1]
-    links = version.activity_links.filter(is_linked=True).select_related("activity").annotate(name=Subquery(newest))
+    newest = named.order_by(F("valid_from").desc(nulls_last=True))
+    links = version.activity_links.filter(is_linked=True).select_related("activity")
+    links = links.annotate(name=newest.values("name")[:1], abolished_on=newest.values("abolished_on")[:1])
     coming = ActivityTransfer.objects.standing().filter(activity=OuterRef("activity"), on__gt=today)
     links = links.annotate(moves_on=coming.values("on")[:1], moves_to=coming.values("target__name")[:1])
     return links.order_by(F("activity__number").asc(nulls_last=True), "activity")

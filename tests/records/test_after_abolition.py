@@ -6,7 +6,7 @@ from types import SimpleNamespace
 import pytest
 from django.urls import reverse
 
-from nerima_core.common.wareki import PartialDate
+from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.organization.models import Role
 from registry.activities.services import abolish_activity, request_activity_abolition
 from registry.file_register.models import PersonalFileVersion
@@ -94,3 +94,18 @@ def test_a_contract_is_renewed_only_if_its_activity_outlasts_it(ward, days_left,
     register(ward, request_activity_abolition(ward.activity, on=day, reason=WHY, actor=ward.clerk))
     asked = [contracts_of(ward.own, TODAY), ending(OUTSOURCING, TODAY, 90), run_out(OUTSOURCING, TODAY, NEXT)]
     assert [bool(rows) for rows in asked] == [is_asked] * 3
+
+
+def test_the_pages_ask_for_no_end_that_is_filed_and_mark_the_activity_of_a_kept_file(ward):
+    file = registered_file(ward.own, activities=[ward.activity.activity])
+    values = {"activity_name": ward.activity.name, "activity_number": "9004-06"}
+    accept(made.draft(OUTSOURCING, department=ward.own, **values, **made.CONFIRMED))
+    register(ward, request_activity_abolition(ward.activity, on=NEXT, reason=WHY, keeps_files=True, actor=ward.clerk))
+    clerk = Visitor(ward.clerk)
+    assert "終了の案件を作成" not in clerk.open(ward.activity.get_absolute_url()).response.text
+    assert (
+        "終了する記録票はありません"
+        in clerk.open(reverse("end_activity_records", args=[ward.activity.pk])).response.text
+    )
+    (activities,) = clerk.open(file.get_absolute_url()).root.xpath("//*[@aria-labelledby='h-businesses']")
+    assert f"{format_date(NEXT)}から廃止" in activities.text_content()

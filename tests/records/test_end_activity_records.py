@@ -78,8 +78,9 @@ def test_one_file_ends_the_records_of_all_kinds_and_leaves_those_of_other_busine
     routes = dict.fromkeys(proposal.records(), Route.NOTIFICATION)
     settling.accept_proposal(proposal, actor=SYSTEM, routes=routes)
     after = date(2099, 4, 1)
-    assert record_ends.records_of_activity(business, LAST_DAY, actor=SYSTEM) != []
-    assert record_ends.records_of_activity(business, after, actor=SYSTEM) == []
+    own = [kind.model.objects.filter(activity=business.activity) for kind in KINDS.values()]
+    assert [(rows.as_of(LAST_DAY).count(), rows.as_of(after).count()) for rows in own] == [(1, 0)] * 4
+    assert record_ends.records_of_activity(business, LAST_DAY, actor=SYSTEM) == []
     assert OUT_OF_PURPOSE.model.objects.as_of(after).count() == 1
 
 

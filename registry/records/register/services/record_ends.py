@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from datetime import date
 
 from django.db import transaction
+from django.db.models import Exists, OuterRef
 from django.urls import reverse
 from django.utils import timezone
 
@@ -24,6 +25,7 @@ from registry.activities.models import ActivityVersion
 from registry.filing.timeline import timeline_of
 from registry.records.linked_contracts.sheets import paired_among, paired_sheet_errors, paired_sheet_lasting_beyond
 from registry.records.models import Proposal, RecordVersion
+from registry.records.models.record_versions import end_in_effect
 from registry.records.proposals.services.drafting import begin_file, create_proposal
 from registry.records.proposals.services.errors import NotInForce
 from registry.records.proposals.services.locks import lock_record, locked_record
@@ -40,11 +42,12 @@ _OWN = frozenset(
 def records_of_activity(activity: ActivityVersion, day: date, *, actor: Actor) -> list[RecordVersion]:
     """The records of all kinds in force on `day` for the business itself that `actor` may end; a statement a kind.
 
-    The office, which ends no records, prepares the file for all of them.
+    Those whose end is already accepted are left out. The office, which ends no records, prepares the file for all.
     """
     found: list[RecordVersion] = []
     for kind in KINDS.values():
-        rows = kind.model.objects.as_of(day).filter(activity=activity.activity_id)
+        ends = kind.model.objects.filter(end_in_effect(), ends_on__gte=day, **{kind.identity: OuterRef(kind.identity)})
+        rows = kind.model.objects.as_of(day).filter(~Exists(ends), activity=activity.activity_id)
         rows = rules.permitted(rows, actor, "end_record") if rules.may(actor, "end_record") else rows
         found += rows.select_related("proposal__department__parent", *kind.related).order_by("pk")
     return found

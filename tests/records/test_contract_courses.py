@@ -16,6 +16,7 @@ from registry.records.contracts.inspection_status import inspection_status
 from registry.records.contracts.services.contracts import record_contract
 from registry.records.contracts.services.partners import create_partner, edit_partner
 from registry.records.contracts.supervising import earlier_parts
+from registry.records.register.services.record_ends import end_record
 from registry.records.register.services.reversals import undo_contract, undoable_fields
 from registry.records.review.checks.fields import field_of_problem
 from registry.records.review.services.remarks import remarks
@@ -251,8 +252,13 @@ def test_a_company_that_wins_after_the_renewal_gets_its_term_and_the_past_year_i
     assert (sheet.contract_from.start, sheet.contract_to.end) == (APRIL, date(2027, 3, 31))
     assert dict(part.counts)["実地検査"] == 2
     assert (sheet.contract_number, sheet.subcontracts) == ("", [])
-    (part,) = earlier_parts(ward.clerk, [accept(sheet.proposal)])
+    sheet = accept(sheet.proposal)
+    (part,) = earlier_parts(ward.clerk, [sheet])
     assert dict(part.counts)["実地検査"] == 2
+    ward.travel(JUNE)
+    end = end_record(sheet, title="終了", ends_on=JUNE, reason="事業の終了", actor=ward.clerk)
+    (part,) = earlier_parts(ward.clerk, end.records())
+    assert (part.since, part.imported_visit) == (APRIL, None)
 
 
 def test_a_company_that_takes_over_in_the_year_does_not_get_the_running_term(ward):

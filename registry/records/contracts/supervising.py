@@ -83,7 +83,8 @@ def review_start(record: RecordVersion) -> date | None:
 def _reviewed(change: RecordVersion) -> RecordVersion:
     """A version that is replaced from its first day, or is about to be, has no time to be reviewed."""
     former = cast(RecordVersion, change.replaces)
-    first_day = change.valid_from or kind_of(change).period(change)[0]
+    # An end copies the period of the version that it ends, but does not replace it from its first day.
+    first_day = date.max if change.is_end else change.valid_from or kind_of(change).period(change)[0]
     if former.is_change and (former.is_superseded or former.valid_from == first_day):
         return _reviewed(former)
     return former

@@ -92,9 +92,17 @@ def values(version: ActivityVersion) -> Mapping[str, Any]:
         "deceased": _yes_no(version.has_deceased),
         "started_on": _typed(version.started_on),
         "registered_on": _day(version.first_registered_on if version.replaces_id else own),
-        "changed_on": _day(version.changed_on),
-        "abolished_on": _day(version.abolished_on),
+        "changed_on": _day(_last_change(version)),
+        "abolished_on": _day(version.ends_on if version.status in UNDECIDED else version.abolished_on),
     }
+
+
+def _last_change(version: ActivityVersion) -> date | None:
+    """Return 変更年月日. A request for abolition changes nothing, so it prints that of the version that it ends."""
+    if version.ends_on is None or (ended := version.replaces) is None:
+        return version.changed_on
+    ended.first_registered_on = version.first_registered_on
+    return ended.changed_on
 
 
 def printable() -> QuerySet:
@@ -191,5 +199,5 @@ SHEET = Sheet(
     form_date=lambda version: version.registered_on,
     label=lambda version: f"{version.activity.number or ''} {version.name}".strip(),
     complete=complete,
-    standing=lambda version, day: status_mark.mark(version, day, version.get_status_display()),
+    standing=lambda version, day: status_mark.mark(version, day, version.printed_state),
 )

@@ -79,7 +79,7 @@ def has_sheet(version: PersonalFileVersion) -> bool:
 
 
 def _standing(version: PersonalFileVersion, day: date) -> str:
-    state = "公表した内容の控え" if version.is_published_copy else version.get_status_display()
+    state = "公表した内容の控え" if version.is_published_copy else version.printed_state
     return status_mark.mark(version, day, state)
 
 

@@ -9,19 +9,24 @@ from django.utils import timezone
 from lxml import html
 
 from nerima_core.history.write_context import SYSTEM
-from nerima_core.organization.models import Ward
+from nerima_core.organization.models import Role, Ward
 from nerima_core.printing import output, sheets
 from nerima_core.printing.models import SheetLayout
 from registry.activities.collecting import FormEntry, edit_collecting_forms
 from registry.activities.kinds import ItemKind
 from registry.activities.links import BOXES
-from registry.activities.services import abolish_activity, register_activity, revise_activity
+from registry.activities.services import (
+    abolish_activity,
+    register_activity,
+    request_activity_abolition,
+    revise_activity,
+)
 from registry.activities.transfers.services import transfer_activity
 from registry.filing.procedure import transitions
 from registry.filing.states import FilingStatus
 from registry.records.sheets.kinds import LINKAGE
 from tests.file_register.factories import registered_file
-from tests.organization.factories import DepartmentFactory
+from tests.organization.factories import DepartmentFactory, person
 from tests.printing.papers import fold, pages_of, text_of
 from tests.records.factories import decided, reported
 from tests.registry.factories import activity_draft, change_of, registered_activity, submitted_change_of
@@ -156,6 +161,17 @@ def test_the_first_version_keeps_its_own_dates(ward):
     first = registered_activity(ward.department)
     change_of(first)
     assert "登録年月日令和3年4月1日変更年月日年月日" in text(first)
+
+
+def test_a_request_for_abolition_keeps_the_last_change_and_says_what_it_asks_for(ward):
+    first = registered_activity(ward.department)
+    day, clerk = date(2022, 4, 1), person(Role.CLERK, ward.department)
+    second = register_activity(submitted_change_of(first), on=day, registered_on=day, actor=SYSTEM)
+    request = request_activity_abolition(second, on=date(2099, 4, 1), reason="事業の終了", actor=clerk)
+    assert "変更年月日令和4年4月1日廃止年月日令和81年4月1日" in text(request)
+    assert sheets.get("activity").standing(request, TODAY) == "効力なし（廃止の申請）"
+    transitions.withdraw(request, reason="継続のため", actor=clerk)
+    assert "変更年月日令和4年4月1日廃止年月日年月日" in text(request)
 
 
 def test_many_sheets_ask_no_more_statements_than_one(django_assert_num_queries, ward):

@@ -76,6 +76,11 @@ class FiledVersion(RegisterVersion):
         """What it asks for."""
         return "廃止" if self.ends_on else "変更" if self.replaces_id else "新規"
 
+    @property
+    def printed_state(self) -> str:
+        """The reason that its sheet gives for not being in force. A granted abolition is stored as withdrawn."""
+        return "廃止の申請" if self.ends_on else self.get_status_display()
+
     def state_on(self, day: date) -> tuple[str, str]:
         """状態: a code for the look (template tag state_chip) and its words."""
         if self.status == FilingStatus.DRAFT and self.return_reason:

@@ -13,6 +13,7 @@ from registry.filing.timeline import LATE_ACTIONS
 
 RENEWALS = ("approve_renewal", "submit_renewal")
 PLAN_ACCEPTANCES = (MOVE, CALL_OFF, CALL_OFF_START, *LATE_ACTIONS)
+_ABOLITIONS = ("abolish_activity", "abolish_personal_file")
 
 
 @dataclass(frozen=True)
@@ -44,6 +45,12 @@ def approval_in(write: Write) -> Approval | None:
     if write.kind is ActionKind.SELF_APPROVAL:
         return Approval(f"{write.person}（自己承認）", write.when)
     return Approval(str(write.person), write.when) if is_approval else None
+
+
+def grants_abolition(request: Write, abolition: Write) -> bool:
+    """Return whether `request` is the registration of the request that the write `abolition` carries out."""
+    is_granted = request.is_of_end and request.kind is ActionKind.ACCEPTANCE
+    return is_granted and abolition.action in _ABOLITIONS and abolition.is_in_same_request(request)
 
 
 def renewal_requests(writes: Sequence[Write]) -> Iterator[ApprovedRequest]:

@@ -13,7 +13,13 @@ from django.utils import timezone
 
 from nerima_core.history.changes import ValueFormatter
 from oversight.audits.sheet_history.action_kinds import ActionKind
-from oversight.audits.sheet_history.approvals import ApprovedRequest, approval_in, request_behind
+from oversight.audits.sheet_history.approvals import (
+    Approval,
+    ApprovedRequest,
+    approval_in,
+    grants_abolition,
+    request_behind,
+)
 from oversight.audits.sheet_history.fields import Snapshot, TracedField
 from oversight.audits.sheet_history.steps import Edit, HistoryStep, Phase
 from oversight.audits.sheet_history.writes import Write, operations
@@ -34,6 +40,7 @@ class VersionState:
     reason: str = ""  # the reason for filing the version
     returned: Write | None = None
     was_handed_on: bool = False
+    approval: Approval | None = None  # of the filing as it was last submitted
 
     @property
     def pk(self) -> int:
@@ -59,6 +66,7 @@ class VersionState:
 
         Earlier edits do not get it, because the approver saw only the latest text.
         """
+        self.approval = None if self.is_draft else approval_in(write) or self.approval
         standing = [edits[-1] for edits in self.edits.values() if edits and edits[-1].version == self.pk]
         for edit in standing:
             edit.approval = approval_in(write) or edit.approval
@@ -112,6 +120,10 @@ class Replay:
         if request := request_behind(step.first, self._requests):
             for edit in step.edits:
                 edit.approval = request.approval
+        for version in self.versions.values():
+            if grants_abolition(version.last, step.first):
+                for edit in step.edits:
+                    edit.approval = version.approval
 
     def _track_status(self, write: Write) -> None:
         version = self.versions.setdefault(write.row.pk, VersionState(write, write, reason=write.reason))
@@ -156,9 +168,7 @@ class Replay:
         return self.steps[-1]
 
     def _phase(self, version: VersionState, write: Write) -> Phase | None:
-        if not (version.is_draft and write.kind is ActionKind.DRAFTING) or version.last.row.serializable_value(
-            "ends_on"
-        ):
+        if not (version.is_draft and write.kind is ActionKind.DRAFTING) or version.last.is_of_end:
             return None
         if version.returned:
             return Phase.RETURNED
@@ -192,9 +202,8 @@ class Replay:
         version.texts = texts
 
     def _copy(self, base: VersionState, version: VersionState, texts: dict[str, str]) -> None:
-        is_end = version.last.row.serializable_value("ends_on") is not None
         for traced in self._fields:
-            if texts[traced.name] or not (traced.starts_blank or is_end):
+            if texts[traced.name] or not (traced.starts_blank or version.last.is_of_end):
                 version.texts[traced.name] = base.texts.get(traced.name, "")
                 version.edits[traced.name] = base.edits.get(traced.name, [])
 

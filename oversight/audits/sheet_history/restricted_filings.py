@@ -6,6 +6,7 @@ from dataclasses import replace
 from django.db.models import Model
 
 from nerima_core.organization.row_history import COUNCIL_STEPS
+from oversight.audits.sheet_history.approvals import grants_abolition
 from oversight.audits.sheet_history.replay import version_key
 from oversight.audits.sheet_history.writes import Write
 
@@ -24,6 +25,8 @@ def without_restricted_filings(writes: Iterable[Write], readable: Collection[int
             held.get(version, shown).append(write)
         elif write.row.serializable_value("valid_from") is None:
             held.setdefault(version, []).append(write)
+        elif any(grants_abolition(earlier, write) for filing in held.values() for earlier in filing):
+            shown.append(replace(write, hides_filing=True))
         else:
             shown += _accepted(_without_council_reason(write), held.pop(version, []))
     return list(_relinked(shown))

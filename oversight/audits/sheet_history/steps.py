@@ -30,6 +30,18 @@ _SHORT_LABELS = {
     "register_activity": "登録",
     "register_personal_file": "登録",
 }
+# A request for abolition (廃止) takes the same actions as a registration.
+_ABOLITION_LABELS = {
+    action.format(register): label
+    for register in ("activity", "personal_file")
+    for action, label in {
+        "submit_{}": "廃止の申請の提出",
+        "approve_{}": "廃止の課長承認",
+        "return_{}": "廃止の申請の差戻し",
+        "withdraw_{}": "廃止の申請の取下げ",
+        "register_{}": "廃止の登録",
+    }.items()
+}
 
 
 class Phase(Enum):
@@ -88,4 +100,6 @@ class Edit:
 
 
 def short_label(write: Write) -> str:
+    if write.is_of_end and write.action in _ABOLITION_LABELS:
+        return _ABOLITION_LABELS[write.action]
     return _SHORT_LABELS.get(write.action, write.label)

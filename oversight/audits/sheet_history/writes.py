@@ -61,6 +61,11 @@ class Write:
         return self.version_row is not None
 
     @property
+    def is_of_end(self) -> bool:
+        """Whether the written row is a request to abolish an activity or a file, or to end a record."""
+        return self.is_of_version and getattr(self.row, "ends_on", None) is not None
+
+    @property
     def status(self) -> str:
         return getattr(self.row, "status", "")
 

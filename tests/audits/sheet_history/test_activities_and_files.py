@@ -25,6 +25,7 @@ from registry.filing.procedure import transitions
 from registry.filing.timeline import timeline_of
 from tests.audits.sheet_history.pages import history_of
 from tests.file_register.factories import changed_file, policy, registered_file
+from tests.organization.one_officer import choose_one_officer
 from tests.registry.answers import return_filing
 from tests.registry.custom_fields.factories import custom_field
 from tests.registry.factories import activity_draft, registered_activity
@@ -222,3 +223,15 @@ def test_a_change_without_a_head_names_who_registered_it_and_keeps_its_replies(w
     assert first.endswith("回答 別欄に記載")
     paper = page.evidence()
     assert [text for text in ("対象も記載", "別欄に記載", "変更年月日：令和7年4月1日") if text not in paper] == []
+
+
+def test_an_abolition_has_its_own_steps_and_the_approval_of_its_request(ward):
+    choose_one_officer(has_one_officer=False, head_approves_filings=True)
+    version, day = registered_activity(ward.department), date(2025, 11, 1)
+    request = activities.request_activity_abolition(version, on=day, reason="事業の終了", actor=ward.clerk)
+    activities.register_activity(transitions.approve(request, actor=ward.head), on=day, actor=ward.office)
+    page = history_of(version, ward.auditor)
+    assert page.cell("abolished_on").panel[0].endswith("承認 収納課 承認者 R7.4.1")
+    assert "（業務の廃止の申請から廃止の登録まで）" in page.text
+    assert "廃止の課長承認" in page.text
+    assert "承認" not in history_of(version, ward.stranger).cell("abolished_on").panel[0]

@@ -19,7 +19,10 @@ def with_duty_days(versions: QuerySet, day: date) -> QuerySet:
     begun = PersonalFileVersion.objects.filter(file=OuterRef("file"), valid_from__lte=day)
     days = begun.order_by("valid_from").values("valid_from")
     alike = days.filter(exclusions=OuterRef("exclusions"), is_withheld=OuterRef("is_withheld"))
-    copies = PersonalFileVersion.history.filter(id=OuterRef("entry_version"), is_published_copy=True)
+    # The published version is out of the timeline once it is a corrected version's copy, or its registration is undone.
+    history = PersonalFileVersion.history.filter(id=OuterRef("entry_version"))
+    registered = PersonalFileVersion.history.filter(id=OuterRef("id"), valid_from__isnull=False)
+    dropped = history.filter(~Exists(registered.filter(history_id__gte=OuterRef("history_id"))))
     publishing = FilePolicy.objects.filter(publishes_small=True)
     openings = publishing.filter(~Exists(publishing.filter(valid_to=OuterRef("valid_from"))), valid_from__lte=day)
     closings = publishing.filter(~Exists(publishing.filter(valid_from=OuterRef("valid_to"))), valid_to__lte=day)
@@ -27,7 +30,7 @@ def with_duty_days(versions: QuerySet, day: date) -> QuerySet:
     annotated: QuerySet = versions.annotate(
         outdated_on=Subquery(days.filter(replaces=OuterRef("entry_version"))[:1]),
         classed_on=Subquery(alike[:1]),
-        rewritten_on=Subquery(copies.order_by("history_id").values(day=TruncDate("history_date"))[:1]),
+        rewritten_on=Subquery(dropped.order_by("history_id").values(day=TruncDate("history_date"))[:1]),
         small_from=_counted_since(Q(highest__lt=least), day),
         large_from=_counted_since(Q(lowest__gte=least), day),
         register_opened_on=Subquery(openings.order_by("-valid_from").values("valid_from")[:1]),

@@ -121,6 +121,13 @@ def test_a_removal_takes_mistaken_words_off_the_past_days_too(version, layouts, 
     assert [event.what for event in client.get(own).context["page"].events] == ["公表", "消除", "公表"]
 
 
+def test_the_duty_after_an_undone_change_counts_from_the_undo(version):
+    changed = changed_file(version, LATER, scope="教職員")
+    correct_file_entry(version.file, on=LATER, actor=SYSTEM)
+    undo_registration(changed, **WHY)
+    assert [task.since for task in tasks(person(Role.OFFICE), "file_duties")] == [timezone.localdate()]
+
+
 def test_the_duty_after_a_corrected_typo_counts_from_the_correction(version):
     rename(version, "正しいファイル")
     assert [task.since for task in tasks(person(Role.OFFICE), "file_duties")] == [timezone.localdate()]

@@ -276,7 +276,9 @@ def ruled_parts(case: DisclosureRequest) -> dict[Document, tuple[list[DecryptedP
     rulings = filter(overturns, prefetches.active_rows(case, "appeals"))
     for appeal in sorted(rulings, key=lambda one: (one.ruled_on, one.pk)):
         kind, parts = new_kind_of(appeal), [] if appeal.has_draft else parts_after(appeal)
-        if not kind or (kind == OutcomeKind.PARTIAL and not appeal.new_kind):  # a letter alone lists no parts
+        if appeal.has_draft:  # its letter cites the pages of the new copy
+            note = "裁決による見直し中です。新たな決定は、決裁前の案です。"
+        elif not kind or (kind == OutcomeKind.PARTIAL and not appeal.new_kind):  # a letter alone lists no parts
             note = "裁決による見直し中です。新たな決定があるまで、写しを作成しないでください。"
         else:
             note = f"裁決に基づく決定：{result_label_for(cast(Outcome, appeal.outcome), kind)}"

@@ -25,6 +25,7 @@ from nerima_core.dispatches.models import UNDELIVERED
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.web.steps import Button, PendingEvent, Step, StepLink, blocking_step, current_step
 
+NEW_NOTICE = "裁決に基づく決定の通知"
 _UNEXAMINED = (OutcomeKind.ABSENT, OutcomeKind.EXISTENCE_REFUSED, OutcomeKind.DISMISSED)
 _NAMED = (LetterKind.ORDER, LetterKind.DEFENCE, LetterKind.RULING)
 
@@ -157,7 +158,7 @@ def _draft_ruling(progress: RequestProgress, appeal: Appeal, *, waits: bool) -> 
             "裁決に基づく決定", optional=True, note="案があるときは、裁決書と併せて決裁を受けます。", links=links
         )
     for subject in progress.subjects(LetterKind.DECISION, appeal=appeal):
-        yield from _companion(progress, "裁決に基づく決定の通知", subject)
+        yield from _companion(progress, NEW_NOTICE, subject)
 
 
 def _companion(progress: RequestProgress, title: str, subject: Subject) -> Iterator[Step]:
@@ -305,7 +306,7 @@ def _new_decision(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
     """
     if appeal.outcome is None or not overturns(appeal):
         return
-    title, subjects = "裁決に基づく決定の通知", progress.subjects(LetterKind.DECISION, appeal=appeal)
+    title, subjects = NEW_NOTICE, progress.subjects(LetterKind.DECISION, appeal=appeal)
     is_barred = why_barred(progress.case, LetterKind.DECISION)
     is_owed = not is_barred and progress.case.appeals.filter(not_carried_out(), pk=appeal.pk).exists()
     status = PaperStatus.DRAFT if is_owed else PaperStatus.ISSUED

@@ -13,7 +13,14 @@ from django.views.decorators.http import require_GET
 
 from disclosures.appeals import forms, part_rulings
 from disclosures.appeals.board_opinions import read_board_opinion
-from disclosures.appeals.current_decision import DecryptedPart, changes, new_kind_of, parts_after, result_label_for
+from disclosures.appeals.current_decision import (
+    DecryptedPart,
+    changes,
+    decision_after,
+    new_kind_of,
+    parts_after,
+    result_label_for,
+)
 from disclosures.appeals.effective_dates import effective_on, notice_methods
 from disclosures.appeals.event_labels import EVENT_LABELS
 from disclosures.appeals.notices import required_notices, third_party_period
@@ -57,6 +64,7 @@ class ShownDecision:
     """
 
     words: str
+    decided_on: date | None
     is_editable: bool
     withheld: list[DecryptedPart]
     newly_shown: list[str]
@@ -113,11 +121,12 @@ def _decision(appeal: Appeal, *, reads: bool) -> ShownDecision | None:
     if appeal.outcome is None or not overturns(appeal):
         return None
     words = result_label_for(appeal.outcome, kind) if (kind := new_kind_of(appeal)) else "未了"
+    decided_on = decision_after(appeal).decided_on
     if appeal.has_draft:
         words = f"{result_label_for(appeal.outcome, appeal.new_kind)}の案（決裁前）"
     shown, withheld = changes(appeal) if reads else ([], [])
     parts = parts_after(appeal) if reads else []
-    return ShownDecision(words, not hearing.why_not_redecidable(appeal), parts, shown, withheld)
+    return ShownDecision(words, decided_on, not hearing.why_not_redecidable(appeal), parts, shown, withheld)
 
 
 def _party(party: AppealParty, *, reads: bool) -> ShownParty:

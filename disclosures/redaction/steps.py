@@ -8,6 +8,7 @@ from dataclasses import replace
 
 from django.urls import reverse
 
+from disclosures.appeals.steps import NEW_NOTICE
 from disclosures.cases.steps.codes import StepCode
 from disclosures.cases.steps.progress import RequestProgress
 from disclosures.kinds import RequestKind
@@ -55,13 +56,17 @@ def with_copy_first(progress: RequestProgress, steps: list[Step]) -> list[Step]:
     """Return a request's steps with the copy before the decision, whose letter counts the copy's sheets.
 
     The copy leads until it is made or a decision is drafted. Once the letter has gone for approval, an unfinished copy
-    stays behind the notice, because making it sooner would void the approval.
+    stays behind the notice, because making it sooner would void the approval. After a ruling, the copy leads until the
+    new decision's letter is drafted.
     """
     copy = next((step for step in steps if step.title == _TITLE and step.code != StepCode.ORIGINALS), None)
     if copy is None:
         return steps
     codes = (StepCode.DECIDE, StepCode.APPROVAL, StepCode.DECIDED) if copy.done else (StepCode.DECIDE,)
     decision = next((step for step in steps if step.code in codes), None)
+    if decision is None and copy.code == StepCode.COPY:
+        notices = (step for step in steps if step.title.startswith(NEW_NOTICE))
+        decision = next((step for step in notices if step.is_open and not (step.optional or step.paper)), None)
     if decision is None or not (copy.done or copy.optional):
         return steps
     others = [step for step in steps if step is not copy]

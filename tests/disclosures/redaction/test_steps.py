@@ -3,19 +3,24 @@
 import pytest
 from django.urls import reverse
 
+from disclosures.appeals.current_decision import parts_before
 from disclosures.appeals.services.course import file_appeal, rule_appeal
 from disclosures.appeals.services.hearing import redecide_appeal
 from disclosures.cases.steps import steps_of
 from disclosures.letters.letter_warnings import warnings_of
 from disclosures.letters.services.encrypted_texts import decrypt_letter
 from disclosures.models import OutcomeKind, Ruling
+from disclosures.redaction.copies import FitCopy
+from disclosures.redaction.services.copies import approve_copy
+from nerima_core.common.wareki import format_date
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from nerima_core.organization.permissions import RULES
 from nerima_core.web.steps import current_step
 from tests.disclosures import letters
-from tests.disclosures.redaction.records import a_document, browser, finished, fresh, submitted, with_original
-from tests.disclosures.steps import ON, decided, notified
+from tests.disclosures.redaction.records import a_document, browser, draft, finished, fresh, submitted, with_original
+from tests.disclosures.steps import ON, decided, executed, notified
+from tests.disclosures.test_law_requests import won
 from tests.organization.factories import person
 from tests.wards import shared
 from tests.writes import rolled_back
@@ -73,3 +78,25 @@ def test_nothing_offers_to_black_out_what_an_appeal_has_won(case, was_redacted_h
     assert [step for step in found if "墨塗り" in repr(step)] == []
     form = browser(officer).get(reverse("execute_disclosure", args=[outcome.case_id, outcome.pk])).context["form"]
     assert (form.drafts, form.withheld_parts) == ([], [])
+
+
+def test_after_a_ruling_the_copy_waits_for_the_draft_decision_and_then_leads_its_notice(case):
+    document, officer = case
+    finished(with_original(document, officer))
+    first = submitted(document, officer)
+    approve_copy(document, digest=first.digest, reasons=len(draft(document).findings), actor=person(Role.OFFICE))
+    outcome = notified(fresh(document).case, kind=OutcomeKind.PARTIAL)
+    executed(outcome, FitCopy(first.digest), paid_on=ON)
+    appeal = won(outcome, Ruling.PARTLY_UPHELD)
+    office, url = browser(officer), outcome.case.get_absolute_url()
+    assert "写しを作成しないでください" in office.get(url).text
+    parts = [part._replace(part=f"{part.part}の一部") for part in parts_before(appeal)]
+    redecide_appeal(appeal, kind=OutcomeKind.PARTIAL, decided_on=None, withheld=parts, **BY)
+    assert "写しを作成しないでください" not in office.get(url).text
+    found = steps(document)
+    (copy,) = [step for step in found if step.title == "写しの作成"]
+    assert (copy, found[found.index(copy) + 1].title) == (current_step(found), "裁決に基づく決定の通知")
+    redecide_appeal(appeal, kind=OutcomeKind.PARTIAL, decided_on=letters.LATER, withheld=parts, **BY)
+    assert f"{format_date(letters.LATER)} 裁決に基づく決定：" in " ".join(
+        office.get(url, {"tab": "course"}).text.split()
+    )

@@ -5,6 +5,7 @@ import unicodedata
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 
+from incidents.duties.recounts import parts_of
 from incidents.models import Counted, Incident, IncidentStatus, Quantity
 from incidents.models.quantities import PERSONS, UPPER_BOUNDS, split_breakdown, total_persons
 from nerima_core.common.breach_rules import BY_CODE, Law
@@ -18,6 +19,7 @@ class Coverage:
     """A snapshot of the incident facts that matter for its legal duties, stored as `FactRecord.coverage`.
 
     `counts`: the affected quantities by unit. `certainty`: how certain the number of persons is.
+    `parts`: the name and size of each group of persons. Snapshots from earlier releases have none.
     `heads`: the codes of the reporting criteria (号) that apply.
     `recipients`: the number of persons, for a notice that went to only some. `reach`: the group that they belong to.
     `is_cancelled`: the incident was cancelled, so a report withdraws it.
@@ -34,6 +36,14 @@ class Coverage:
     item_additions: int = 0
     item_removals: int = 0
     certainty: str = ""
+    parts: Sequence[Sequence[str | int]] = ()
+
+    @property
+    def part_sizes(self) -> dict[str, int]:
+        """A dict from each group of persons to its size; empty if their number is unknown or an upper bound."""
+        if PERSONS not in self.counts or self.is_upper_bound:
+            return {}
+        return {str(name): int(size) for name, size in self.parts} or {"": self.counts[PERSONS]}
 
     @property
     def is_upper_bound(self) -> bool:
@@ -61,6 +71,7 @@ def coverage_of(incident: Incident, quantities: Iterable[Quantity], heads: Itera
         item_additions=incident.item_additions,
         item_removals=incident.item_removals,
         certainty=persons.certainty if persons else "",
+        parts=parts_of(affected),
     )
 
 

@@ -16,6 +16,7 @@ from incidents.duties.clocks import Deadline, deadlines, reference
 from incidents.duties.coverage import Coverage, coverage_of, has_grown, notice_gap, report_changes, report_gap
 from incidents.duties.facts import persons_of, suggest
 from incidents.duties.notice_groups import EXCUSED, NoticeGroups, groups_of
+from incidents.duties.recounts import totals_over_time
 from incidents.duties.reported_facts import Exemption, PastFacts
 from incidents.duties.responsible_organs import holders_of
 from incidents.duties.severity import Severity, severity_of
@@ -291,9 +292,10 @@ def duties_of_all(incidents: Sequence[Incident], day: date) -> list[Duties]:
     answers = _answers([one.pk for one in incidents if one.status != IncidentStatus.CANCELLED], day)
     policies = list(LeakPolicy.objects.all())
     counted = Telling.objects.as_of(day).exclude(reach="")
-    quantities = Quantity.objects.filter(incident__in=numbers, is_removed=False)
+    quantities = Quantity.objects.filter(incident__in=numbers)
     # Few cases have tellings that count, so the figures say whether to query for them.
-    figures = _by_case(quantities.annotate(is_told=Exists(counted.filter(incident=OuterRef("incident")))))
+    ever = list(quantities.annotate(is_told=Exists(counted.filter(incident=OuterRef("incident")))))
+    figures, all_figures = _by_case(row for row in ever if not row.is_removed), _by_case(ever)
     told = [one for one in numbers if (figures[one][0].is_told if one in figures else one in answers)]
     tellings = list(counted.filter(incident__in=told))
     options = Dispatch.objects.filter(kind=Statement.PAPER_KIND, row=OuterRef("pk")).values("options")[:1]
@@ -309,7 +311,10 @@ def duties_of_all(incidents: Sequence[Incident], day: date) -> list[Duties]:
         answered = answers.get(incident.pk, {})
         scope = scope_of(incident, holders[incident.pk], is_answered=bool(answered))
         read = Asked(figures.get(incident.pk, []), answered, policies, scope)
-        found.append(_judged(incident, read, issued.get(incident.pk, []), contacts.get(incident.pk, []), past, day))
+        sent, calls = issued.get(incident.pk, []), contacts.get(incident.pk, [])
+        rows = all_figures.get(incident.pk, [])
+        totals = totals_over_time(rows) if len(rows) > len(read.quantities) else []
+        found.append(_judged(incident, read, sent, calls, past, day, totals))
     return found
 
 
@@ -337,6 +342,7 @@ def _judged(
     tellings: Sequence[Telling],
     past: PastFacts,
     day: date,
+    totals: Sequence[int],
 ) -> Duties:
     known, scope, is_cancelled = knowing(incident), read.scope, incident.status == IncidentStatus.CANCELLED
     laws: list[LawPart] = []
@@ -360,12 +366,13 @@ def _judged(
     owed = [part.law for part in laws if part.found]
     by_guideline = report is not None and not scope.is_legacy
     notices = list(_notices(covered, tellings, past, now))
+    exemptions = past.exemptions(incident, day, now)
     return Duties(
         day=day,
         knowing=known,
         laws=laws,
         deadlines=running,
-        notice=_notice(owed, notices, past.exemptions(incident, day, now), now, read, _unaffected(incident, now, owed)),
+        notice=_notice(owed, notices, exemptions, now, read, _unaffected(incident, now, owed), totals),
         strays=strays,
         scope=scope,
         guideline_report=None if scope.is_legacy else report,
@@ -465,6 +472,7 @@ def _notice(
     now: Coverage,
     read: Asked,
     unaffected: int,
+    totals: Sequence[int],
 ) -> PersonsNotice:
     """What became of the notice that `laws` ask for. 不開示情報 excuses that of 法第68条 alone."""
     days = [on for on, _, named in entries if named.reach != Reach.UNDELIVERED]
@@ -483,6 +491,7 @@ def _notice(
         excuse = replace(decision.covered, heads=(), reach=EXCUSED, recipients=number)
         entries.append((decision.day or date.min, decision.position, excuse))
     in_order = [named for *_, named in sorted(entries, key=lambda entry: entry[:2])]
+    is_bounded = bool(persons and persons.most)
     return PersonsNotice(
         articles=[NOTICE_ARTICLES[law] for law in laws],
         issued_on=min(days, default=None),
@@ -490,6 +499,6 @@ def _notice(
         exemption=str(NoticeExemption(ground).label) if ground else "",
         measure=last.measure,
         unexcused=unexcused,
-        groups=groups_of(in_order, now, laws, is_bounded=bool(persons and persons.most), unaffected=unaffected),
+        groups=groups_of(in_order, now, laws, is_bounded=is_bounded, unaffected=unaffected, totals=totals),
         is_exemption_outgrown=bool(ground) and (is_identified or has_grown(last.covered, now)),
     )

@@ -16,17 +16,19 @@ from nerima_core.dispatches.models import Way
 def reported_lines(facts: Facts) -> list[str]:
     """Return a report's lines for the contacts with the affected persons, or `[]` if there were none.
 
-    The totals by notification status follow, if the number of affected persons is known and not exceeded.
+    The totals by notification status follow, if they are known and do not exceed the number of affected persons.
     """
     rows = printed_rows.by_column(printed_rows.in_order(_contacts(facts)))
     if not rows:
         return []
     lines = [f"{row.when}　{row.text}" for row in rows]
     groups = duties_of(facts.incident, facts.day).notice.groups
-    if groups.total and not groups.is_outnumbered:
+    if groups.total and not (groups.is_outnumbered or groups.is_unsure):
         # If the total is only an upper bound, the number remaining is unknown.
         remaining = [] if groups.bound else groups.remaining_words("名")
         lines.append("本人通知の状況：" + "、".join([groups.notified_words("名"), *remaining]))
+    elif groups.is_unsure and groups.owed:
+        lines.append("本人通知の状況：未通知の本人あり（人数は未確定）")
     if groups.unaffected:
         lines.append(f"当初の通知を受けた本人のうち、追加した項目に該当しない人数：{groups.unaffected:,}名")
     return lines

@@ -65,7 +65,9 @@ class IssueForm(TwoColumnLockForm):
                 Reach.RETURNED: groups.returned,
                 Reach.TOLD: follow_up_recipient_count(statement.incident, groups),
             }
-            labels = {key: f"{label}（{self._sizes[key]:,}人）" for key, label in labels.items() if self._sizes[key]}
+            sized = {key: f"{label}（{self._sizes[key]:,}人）" for key, label in labels.items() if self._sizes[key]}
+            # A total that fell may hide persons who were added.
+            labels = sized if groups.owed or not groups.dropped else {Reach.OWED: labels[Reach.OWED]} | sized
             number = None
         heading = f"送る人数（{number:,}人）の変更" if number else "送る人数の変更"
         self.SECTIONS = ((heading, ("persons", "records_telling")),)
@@ -94,6 +96,6 @@ class IssueForm(TwoColumnLockForm):
             given["persons"] = given.get("persons") or size
         if given.get("reach") == _FIRST:
             given["reach"] = Reach.OWED
-            if not given.get("persons") or (size and given["persons"] > size):
+            if not given.get("persons"):
                 self.add_error("persons", "未通知の本人のうち、送る人数を入力してください。")
         return given

@@ -19,8 +19,8 @@ from nerima_core.dispatches.services.locks import dispatch_for_draft
 def notice_recipients(statement: Statement) -> tuple[NoticeGroups, str, int | None]:
     """Return the groups of affected persons, the group to suggest for this notice, and that group's size.
 
-    The size is None unless the count of persons is exact. A corrected notice gets no suggested group, and the size of
-    the notice that it replaces.
+    The size is None unless the count of persons is exact and it is known how many are notified. A corrected notice gets
+    no suggested group, and the size of the notice that it replaces.
     """
     groups = duties_of(statement.incident, timezone.localdate()).notice.groups
     counted = total_persons(quantities_of(statement.incident))
@@ -33,7 +33,8 @@ def notice_recipients(statement: Statement) -> tuple[NoticeGroups, str, int | No
         number = follow_up_recipient_count(statement.incident, groups)
     if replaced := _replaced(statement):  # a correction goes to the original's recipients
         return groups, "", replaced.options.get("persons")
-    return groups, reach, number if counted and counted.certainty == Certainty.EXACT else None
+    is_known = counted and counted.certainty == Certainty.EXACT and not groups.is_unsure
+    return groups, reach, number if is_known else None
 
 
 def follow_up_recipient_count(incident: Incident, groups: NoticeGroups) -> int:
@@ -70,7 +71,8 @@ def _checked_reach(statement: Statement, reach: str, persons: int | None) -> str
         return Reach.TOLD if reach and replaced.sent_on else reach
     if not reach:
         raise ValidationError({"reach": "通知の相手を選択してください。"})
-    if why := duties_of(statement.incident, timezone.localdate()).notice.groups.why_not(reach, persons):
+    groups = duties_of(statement.incident, timezone.localdate()).notice.groups
+    if why := groups.why_not(reach, persons, is_letter=True):
         raise ValidationError({"persons": why})
     return reach
 

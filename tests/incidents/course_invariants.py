@@ -209,6 +209,8 @@ class IncidentInvariants(RereadingInvariants):
         """Its rows may tell of a repeated or outdated notice only beside the present total."""
         text = "\n".join(said.values())
         claimed = [number_of(found["number"]) for found in NUMBER.finditer(text) if found["sum"]]
+        if not claimed and duties_of(self.case, self.today).notice.groups.is_unsure:
+            return  # it lists what was sent, and nobody knows how many of those persons are still counted
         if claimed:
             rest = [number_of(found["number"]) for found in NUMBER.finditer(OWED_AGAIN.sub("", text)) if found["rest"]]
             assert sum(claimed + rest) == self.memory.count, f"the groups do not add up: {text}"

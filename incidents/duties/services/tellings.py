@@ -105,7 +105,7 @@ def _require_room(row: Telling, on: date, own: int = 0) -> None:
         return
     then = duties_of(row.incident, min(row.told_on.end or on, on)).notice.groups
     for groups in (then, now.groups) if row.reach == Reach.OWED and now.is_open else (then,):
-        if why := groups.why_not(row.reach, row.persons, own):
+        if why := groups.why_not(row.reach, row.persons, own, is_letter=row.means == Means.LETTER):
             raise ValidationError({"persons": why})
 
 

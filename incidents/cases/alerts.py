@@ -1,12 +1,13 @@
-"""Immediate notifications about a new incident or a newly assigned preventive measure.
+"""Immediate notifications about a new incident, an added department or a newly assigned preventive measure.
 
 They are also sent by email, so their mail contains no free text that a user entered.
 """
 
+from collections.abc import Iterable
 from datetime import date
 
 from incidents.cases import figures
-from incidents.models import Counted, Incident, Measure
+from incidents.models import Counted, Incident, IncidentDepartment, Measure
 from incidents.models.quantities import total_persons
 from nerima_core.common.municipality import localize
 from nerima_core.common.wareki import format_date
@@ -43,6 +44,15 @@ def alert_it(incident: Incident, on: date, informed: list[Actor]) -> None:
     text = about(_text(incident), mailable(advice))
     for user in (one for one in holders([Role.IT], on) if one not in informed):
         tell(user, text)
+
+
+def alert_added_departments(incident: Incident, added: Iterable[IncidentDepartment], on: date, actor: Actor) -> None:
+    """Notify the staff and heads of the departments that were added to an incident, which may know nothing of it."""
+    text = mailable(f"事故（{incident.outside_name}）の所管課に追加されました。内容を直ちに確認してください。")
+    departments = [share.department for share in added if share.department]
+    staff = dict.fromkeys(user for one in departments for user in holders([Role.CLERK, Role.HEAD], on, one))
+    for user in (one for one in staff if one != actor):
+        tell(user, text, incident.get_absolute_url())
 
 
 def alert_owner(measure: Measure, on: date, actor: Actor) -> None:

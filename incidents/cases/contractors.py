@@ -3,15 +3,17 @@
 from collections.abc import Iterable, Sequence
 
 from django.core.exceptions import ValidationError
+from django.db.models import Q
 from django.utils import timezone
 
 from incidents.models import ActorKind, Incident
 from incidents.models.choices import SubcontractConsent
 from registry.records.models import OutsourcingVersion, Partner
-from registry.records.partners.names import partner_key, partner_named
+from registry.records.partners.names import is_same_name, partner_key, partner_named
 from registry.records.partners.periods import CompanyPeriod, company_periods, period_containing, period_on, periods_of
 from registry.records.register.companies import Company
 from registry.records.register.current_names import names_of
+from registry.records.register.responsible_departments import holder_on
 from registry.records.sheets.kinds import OUTSOURCING
 
 
@@ -110,6 +112,33 @@ def without_other_companies(incidents: Iterable[Incident], subject: object) -> l
     return [
         incident for incident in incidents if _concerns(incident, subject, periods.get(incident.outsourcing_id or 0))
     ]
+
+
+def at_contractor_of(record: OutsourcingVersion) -> Q:
+    """Return a condition for the incidents at the company of an outsourcing record, under any contract."""
+    if record.partner_is_open or not record.partner_name:
+        return Q(pk__in=())
+    contracts = OutsourcingVersion.objects.filter(partner_name=record.partner_name, valid_from__isnull=False)
+    same = Q(partner__name=record.partner_name) | Q(partner=None, outsourcing__in=contracts.values("outsourcing"))
+    if record.partner_id:
+        same |= Q(partner=record.partner_id)
+    return same & Q(actor__in=(ActorKind.CONTRACTOR, ActorKind.OPERATOR))
+
+
+def may_concern(incident: Incident, record: OutsourcingVersion) -> bool:
+    """Return whether one of the incident's departments had the record's contract with its company when it occurred.
+
+    An incident links only one contract. `incident` must meet `at_contractor_of(record)`.
+    """
+    company = company_at(incident)
+    if isinstance(company, str) and not is_same_name(company, record.partner_name):
+        return False  # its own contract had another company at that time
+    days = {incident.occurred_on.start, incident.occurred_on.end}
+    departments = incident.departments.filter(is_removed=False).values("department")
+    versions = OutsourcingVersion.objects.filter(outsourcing=record.outsourcing_id, partner_turn=record.partner_turn)
+    return any(
+        versions.as_of(day).alias(holder=holder_on(day)).filter(holder__in=departments).exists() for day in days if day
+    )
 
 
 def _concerns(incident: Incident, subject: object, periods: Sequence[CompanyPeriod] | None) -> bool:

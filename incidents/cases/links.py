@@ -8,7 +8,7 @@ from django.template.loader import render_to_string
 from django.urls import reverse
 from django.utils import timezone
 
-from incidents.cases.contractors import company_at, contract_of, without_other_companies
+from incidents.cases.contractors import at_contractor_of, company_at, contract_of, may_concern, without_other_companies
 from incidents.models import ActorKind, Incident
 from nerima_core.history.versions import VersionModel
 from nerima_core.organization import rules
@@ -97,11 +97,17 @@ def incidents_panel(user: User, subject: object) -> str:
     """The incidents of a contract, provision, partner or activity, on its own page and its 関連記録一覧."""
     if (about := _about(subject)) is None or not rules.may(user, "view_incident"):
         return ""
+    is_contract = isinstance(subject, OutsourcingVersion)
+    if is_contract:
+        about |= at_contractor_of(subject)
     rows = rules.permitted(Incident.objects.standing().filter(about), user, "view_incident")
     if not rows.exists():  # mostly so, and an incident's columns are many
         return ""
-    incidents = without_other_companies(rows.select_related("partner").order_by("-occurred_on__start", "-pk"), subject)
-    return render_to_string("incidents/_related.html", {"incidents": incidents})
+    found = list(rows.select_related("partner").order_by("-occurred_on__start", "-pk"))
+    unlinked = [one for one in found if is_contract and one.outsourcing_id != subject.outsourcing_id]
+    own = without_other_companies([one for one in found if one not in unlinked], subject)
+    possible = [one for one in unlinked if may_concern(one, subject)]
+    return render_to_string("incidents/_related.html", {"incidents": own + possible, "possible": possible})
 
 
 def _about(subject: object) -> Q | None:

@@ -8,6 +8,7 @@ from datetime import date, datetime
 from itertools import accumulate
 from operator import itemgetter
 
+from incidents.cases.active_rows import rows_of
 from incidents.duties import found_heads
 from incidents.duties.coverage import names_my_number
 from incidents.models import (
@@ -16,7 +17,9 @@ from incidents.models import (
     Audience,
     Channel,
     Incident,
+    IncidentDepartment,
     Means,
+    Part,
     Reach,
     Recipient,
     Recovery,
@@ -154,8 +157,13 @@ def _what_happened(incident: Incident) -> str:
 
 
 def _unit(incident: Incident) -> str:
-    """Return the reporting department's name, or "" for a school, whose name would reveal whose pupils are affected."""
-    return first_non_school([incident.department.name]) if incident.department else ""
+    """Return the reporting department's name, or "" if the incident concerns another department too.
+
+    A school is not named either, because that would reveal whose pupils are affected.
+    """
+    shares = rows_of(IncidentDepartment, (incident.pk,))
+    is_shared = any(row.department_id != incident.department_id and row.part != Part.SUPERVISES for row in shares)
+    return first_non_school([incident.department.name]) if incident.department and not is_shared else ""
 
 
 def _title(incident: Incident) -> str:

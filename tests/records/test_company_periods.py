@@ -23,7 +23,8 @@ from registry.records.sheets.kinds import OUTSOURCING
 from registry.records.states import Route
 from tests.home.dashboards import tasks
 from tests.home.test_calendar_file import events
-from tests.incidents.factories import IncidentKindFactory, answered
+from tests.incidents.factories import IncidentKindFactory, answered, edited, known
+from tests.incidents.pages import boxes, signed_in
 from tests.incidents.test_statements import texts
 from tests.organization.factories import person
 from tests.records import factories as made
@@ -361,3 +362,26 @@ def test_an_inspection_keeps_its_uid_in_the_calendar_file_when_the_record_change
     (after,) = events(person(Role.CLERK, ward.department), "?sort=inspections")
     assert after["url"] != before["url"]
     assert after["uid"] == before["uid"]
+
+
+@pytest.mark.parametrize(
+    ("day", "company", "departments", "is_listed"),
+    [
+        ("R8.1.9", "old", "戸籍住民課\n収納課", True),
+        ("R8.1.9", "old", "戸籍住民課", False),
+        ("R8.1.9", "new", "戸籍住民課\n収納課", False),
+        ("R7.1.9", "old", "戸籍住民課\n収納課", False),
+    ],
+)
+def test_a_contract_lists_its_departments_incident_at_its_contractor(ward, day, company, departments, is_listed):
+    incident = known(day, department=made.section("戸籍住民課"), actor="contractor", partner=getattr(ward, company))
+    edited(incident, "2名分", departments=departments)
+    page = signed_in(Role.OFFICE).get(ward.record.get_absolute_url()).text
+    assert (incident.title in page, "この委託が対象かどうか" in page) == (is_listed, is_listed)
+
+
+def test_a_partners_page_opens_an_incident_report_with_its_name(ward):
+    clerk, url = signed_in(Role.CLERK, ward.department), reverse("report_incident", query={"partner": OLD})
+    assert url in clerk.get(ward.old.get_absolute_url()).text
+    assert boxes(clerk, url)["partner"] == OLD
+    assert url not in signed_in(Role.AUDITOR).get(ward.old.get_absolute_url()).text

@@ -10,7 +10,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from incidents import occurrence
-from incidents.cases.alerts import alert_it, alert_office
+from incidents.cases.alerts import alert_added_departments, alert_it, alert_office
 from incidents.cases.contractors import contract_of, owes_consent_check, require_one_company
 from incidents.cases.figure_type import Figure
 from incidents.cases.services.items import count_item_change
@@ -117,7 +117,9 @@ def edit_incident(
     if moved_days:
         move_days(incident, moved_days, actor)
     if departments is not None:
-        name_departments(incident, departments, actor, "edit_incident", reason, own=incident.department)
+        known = {incident.department_id, *(row.department_id for row in incident.departments.filter(is_removed=False))}
+        shares = name_departments(incident, departments, actor, "edit_incident", reason, own=incident.department)
+        alert_added_departments(incident, [row for row in shares if row.department_id not in known], on, actor)
     if figures is not None:
         count(incident, figures, Counted.AFFECTED, actor, "edit_incident", reason)
     if handled is not None:

@@ -182,6 +182,11 @@ class ReportIncidentView(IncidentFormView):
     success_message = "事故を報告しました。"
     template_name = "incidents/report_incident.html"
 
+    def get_initial(self) -> dict[str, Any]:
+        """A partner's page links here with its name."""
+        partner = self.url_query.get("partner", "")
+        return super().get_initial() | ({"partner": partner} if partner else {})
+
     def page_context(self, form: Any) -> dict[str, Any]:
         return {"first_hour": first_hour(self.user, self.today)}
 

@@ -2,6 +2,7 @@
 
 import io
 from datetime import date
+from zipfile import ZipFile
 
 import pytest
 from django.db import connection
@@ -20,6 +21,7 @@ from registry.records.contracts.services import partners, successions
 from registry.records.models import Partner
 from registry.records.register.companies import company_url
 from registry.records.sheets.kinds import LINKAGE, OUTSOURCING, PROVISION
+from tests.ending import end_transaction
 from tests.incidents.factories import reported
 from tests.incidents.pages import signed_in
 from tests.organization.factories import person
@@ -127,6 +129,26 @@ def test_only_the_office_and_the_departments_in_the_table_read_and_change_the_co
     partner = Partner.objects.get(pk=partner.pk)
     partners.edit_partner(partner, values={"note": "見本"}, lock=partner.lock, on=today, actor=stranger)
     assert Partner.objects.values(*CONTACT).get(pk=partner.pk) == CONTACT
+
+
+def test_the_contact_is_in_neither_the_auditors_stored_values_nor_the_evidence_files(records):
+    partner = Partner.objects.get(pk=records["own"].partner_id)
+    partner.store_as(SYSTEM, action="edit_partner", **CONTACT)
+    partner.store_as(SYSTEM, action="edit_partner", **dict.fromkeys(CONTACT, ""), note="連絡先を削除（見本）")
+    end_transaction()
+    auditor = signed_in(Role.AUDITOR)
+    row = ["records.partner", partner.pk]
+    texts = {"page": auditor.get(reverse("recorded_changes", args=row)).text}
+    files = {
+        "record": reverse("record_evidence", args=row),
+        "search": reverse("change_evidence", query={"register": "records.partner"}),
+    }
+    for name, url in files.items():
+        with ZipFile(io.BytesIO(auditor.get(url).content)) as archive:
+            texts[name] = archive.read("chain.jsonl").decode()
+            texts[f"{name} as CSV"] = archive.read("changes.csv").decode()
+    assert all("連絡先を削除（見本）" in text for text in texts.values())
+    assert [name for name, text in texts.items() if any(part in text for part in CONTACT.values())] == []
 
 
 def test_an_incident_at_a_subcontractor_links_here_and_its_inquiry_offers_the_other_departments(records):

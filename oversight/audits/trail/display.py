@@ -25,9 +25,11 @@ from nerima_core.printing.part_names import label_of
 from oversight.audits.sheet_history.fields import day_text
 from oversight.audits.trail import codes, registers
 from registry.activities.models import ActivityVersion
+from registry.records.models.partners import ContactField
 
 # A retired code, or a value that was tampered with, is shown as it is stored.
 _UNREADABLE = (LookupError, TypeError, ValueError, AttributeError, UnknownSheet)
+_HIDDEN_FIELDS = (SealedField, ContactField)
 _WORDING = "printing.sheetlayout.wording"
 _REGISTERED_ON = "registry.activityversion.registered_on"
 # Models whose `__str__` is a code, and models whose `__str__` ends in an ISO date.
@@ -165,8 +167,8 @@ class StoredValues:
 def stored_values(trails: Iterable[Sequence[Any]], links: Iterable[Link]) -> list[StoredValues]:
     """Return the raw values that the history rows set, as signed in the audit trail, newest first.
 
-    `trails` has one sequence of history rows for each database row that makes up a record. Each `SealedField`
-    (encrypted personal data) is omitted, and so is a row without a readable entry in `links`.
+    `trails` has one sequence of history rows for each database row that makes up a record. Encrypted personal data
+    and a partner's contact for incidents are omitted, and so is a row without a readable entry in `links`.
     """
     by_row = {(link.table, link.row): link for link in links}
     found = [one for rows in trails if rows for one in _stored_values(rows, by_row)]
@@ -177,7 +179,7 @@ def _stored_values(rows: Sequence[Any], by_row: dict[tuple[str, int], Link]) -> 
     fields = [
         field
         for field in rows[0].tracked_fields
-        if field.name not in UNLISTED_FIELDS and not field.primary_key and not isinstance(field, SealedField)
+        if field.name not in UNLISTED_FIELDS and not field.primary_key and not isinstance(field, _HIDDEN_FIELDS)
     ]
     found: list[StoredValues] = []
     was: dict[str, Any] = {}

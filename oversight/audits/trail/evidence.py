@@ -5,6 +5,7 @@ the chain), `anchor.txt`, `keys.txt`, `verify.py`, and `files.txt` with the dige
 """
 
 import json
+import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
@@ -32,6 +33,8 @@ from oversight.audits.models import IndexedChange
 from oversight.audits.trail import display, draft_reasons, indexing
 from oversight.audits.trail.file_columns import evidence_columns
 from oversight.audits.trail.internal_fields import without_internal
+from registry.records.models import Partner
+from registry.records.models.partners import CONTACT_FIELDS
 
 # More changes than anybody reads on paper; a search is narrowed first. A record's evidence has all of its changes.
 MOST = 500
@@ -116,10 +119,16 @@ def _exceeds_page(change: IndexedChange) -> bool:
 
 def _chain(links: Iterable[Link], last: Link | None) -> str:
     """A link a line. The last of the chain ties them to the anchor; of what is none of theirs it says nothing."""
-    lines = {link.sequence: _line(link, shown=not is_withheld(link)) for link in links}
+    lines = {link.sequence: _line(link, shown=not (is_withheld(link) or _has_contact(link))) for link in links}
     if last is not None:
         lines.setdefault(last.sequence, _line(last, shown=False))
     return "".join(line for _, line in sorted(lines.items()))
+
+
+def _has_contact(link: Link) -> bool:
+    """Return whether the link contains a partner's contact for incidents, which the auditor may not read."""
+    is_partner = link.table == Partner.history.model._meta.db_table
+    return is_partner and any(re.search(f'"{name}":"[^"]', link.content) for name in CONTACT_FIELDS)
 
 
 def _line(link: Link, *, shown: bool) -> str:

@@ -109,6 +109,21 @@ def test_what_is_not_understood_is_said_stays_typed_and_gives_no_file(office):
         assert (answer.status_code, len(answer.json()["errors"])) == (400, 1)
 
 
+@pytest.mark.parametrize("query", ["tally=旧列", "tally=部&across=旧列"])
+def test_a_tally_by_a_column_that_is_gone_is_named_and_gives_no_file(office, query):
+    shown = page(office, f"{query}&export=xlsx")
+    assert "「旧列」の集計は、適用していません" in shown.xpath("string(//*[@id='facet-errors'])")
+    assert get(office, f"{query}&format=json").status_code == 400
+    assert "旧列" not in shown.xpath("//form[@id='picker' or @id='list-tools']//input/@value")
+
+
+def test_a_sort_by_a_column_that_is_gone_is_named_and_keeps_the_files(office):
+    shown = page(office, "sort=-旧列")
+    assert "「旧列」の並べ替えは、適用していません" in shown.xpath("string(//*[@id='facet-errors'])")
+    assert shown.xpath("//form[@id='list-tools']/input[@name='sort']") == []
+    assert get(office, "sort=-旧列&format=json").json() == get(office, "format=json").json()
+
+
 def test_counts_and_choices_tell_nothing_of_rows_out_of_sight(clients):
     office, clerk = clients
     groups = "//section[@aria-labelledby='tally']//tbody/tr"

@@ -36,12 +36,22 @@ def context_of(query: ListQuery) -> dict[str, Any]:
         chips.append({"label": describe_any_unknown(query), "edit_url": f"{pick_url}1", "url": url(query, [UNKNOWN])})
     return {
         "chips": chips,
-        "errors": list(query.errors.values()),
+        "errors": [*query.errors.values(), *_describe_unapplied_sort(query)],
         "pick_url": f"{pick_url}1",
         "picker": _picker(query) if query.params.get(PICK) or query.errors else None,
         "sorts": _sorts(query),
         "order": sort_order_label(query),
     }
+
+
+def _describe_unapplied_sort(query: ListQuery) -> list[str]:
+    """Return the message on a sort by a missing column. It does not prevent a file, whose rows are the same."""
+    if SORT not in query.unapplied:
+        return []
+    name = query.unapplied[SORT]
+    return [
+        f"この一覧では並べ替えられない項目「{name}」の並べ替えは、適用していません。列の見出しを押して指定し直してください。"
+    ]
 
 
 def describe_any_unknown(query: ListQuery) -> str:
@@ -71,7 +81,7 @@ def url(query: ListQuery, without: Iterable[str] = (), added: Iterable[tuple[str
 
 def kept_pairs(query: ListQuery, without: Iterable[str] = ()) -> list[tuple[str, str]]:
     """Return the parameters that a link or a form of the list passes on, except those named in `without`."""
-    dropped = {*_PASSING, *without}
+    dropped = {*_PASSING, *without, *query.unapplied}
     pairs = [(key, text) for key, texts in query.params.lists() if key not in dropped for text in texts if text]
     return [(key, text) for key, text in pairs if key != UNKNOWN or text in query.any_unknown]
 

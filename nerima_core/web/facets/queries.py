@@ -61,6 +61,11 @@ class ListQuery:
         self.any_unknown = {name: _match_unknown(self.facet(name)) for name in named if self.facet(name).unknown_tokens}
         self.is_descending = params.get(SORT, "").startswith("-")
         self.sorted_by = name if (name := params.get(SORT, "").removeprefix("-")) in self.offered else ""
+        self.unapplied = self._find_unapplied()
+        if missing := "".join(f"「{name}」" for key, name in self.unapplied.items() if key != SORT):
+            self.errors[TALLY] = (
+                f"この一覧では集計できない項目{missing}の集計は、適用していません。集計する項目を選択し直してください。"
+            )
 
     def with_params(self, params: QueryDict) -> Self:
         """Return the query of the same list under other parameters."""
@@ -91,13 +96,20 @@ class ListQuery:
                 f"この一覧では絞り込めない項目{unknown}の条件は、適用していません。条件を指定し直してください。"
             )
 
+    def _find_unapplied(self) -> dict[str, str]:
+        """Return a dict from each sort or tally parameter that names no offered column to the name that it has."""
+        named = {SORT: self.params.get(SORT, "").removeprefix("-"), TALLY: self.params.get(TALLY, "")}
+        if named[TALLY]:
+            named[ACROSS] = self.params.get(ACROSS, "")
+        return {key: name for key, name in named.items() if name and name not in self.offered}
+
     @cached_property
     def kept(self) -> list[tuple[str, str]]:
         """The condition, sort and tally parameters that the links and forms of the list's other filters
         must preserve.
         """
         names = [*(key for name in self.conditions for key in parameter_names_of(name)), SORT, TALLY, ACROSS]
-        pairs = [(key, text) for key in names for text in self.params.getlist(key) if text]
+        pairs = [(key, text) for key in names if key not in self.unapplied for text in self.params.getlist(key) if text]
         return [*pairs, *((UNKNOWN, name) for name in self.any_unknown)]
 
     def facet(self, name: str) -> Facet:

@@ -31,6 +31,7 @@ document.addEventListener("submit", (event) => {
 });
 document.addEventListener("formdata", ({ target, formData }) => {
   if (target.id !== "picker") return;
+  // An untouched field is left out, so that a saved list does not keep today as its day. A period needs both its days.
   for (const box of document.forms["list-tools"]?.elements ?? [])
-    if (box.name && box.value !== box.defaultValue) formData.set(box.name, box.value);
+    if (box.name && (box.value !== box.defaultValue || box.closest(".period"))) formData.set(box.name, box.value);
 });

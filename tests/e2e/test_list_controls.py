@@ -24,3 +24,13 @@ def test_rarer_controls_are_folded_and_a_condition_in_use_is_not(ward):
     expect(page.locator("#list-status:visible")).to_have_value(status)
     expect(page.get_by_label("基準日")).to_have_value("R6.4.1")
     expect(page.locator("#list-department")).to_be_hidden()
+
+
+def test_the_open_panel_sends_both_days_of_a_period_of_which_one_was_changed(ward):
+    page = ward.window("kokai-tanto")
+    page.goto("/register-changes/?year=2022&pick=1")
+    page.locator("#year").select_option(label="日付を指定")
+    page.get_by_label("期間の初日").fill("R4.10.1")
+    follow(page.get_by_role("button", name="条件を適用"))
+    expect(page.get_by_label("期間の初日")).to_have_value("R4.10.1")
+    expect(page.get_by_label("期間の末日")).to_have_value("R5.3.31")

@@ -17,6 +17,8 @@ from nerima_core.history.errors import DomainError
 from nerima_core.printing.prose.paste_cleanup import BAR
 from registry.activities.models import ActivityVersion
 from registry.filing.states import FilingStatus
+from registry.records.register_changes.events import Change, Event
+from registry.records.register_changes.registers import ACTIVITIES
 
 _HEADINGS = {"new": "登録", "changed": "変更", "abolished": "廃止"}
 
@@ -52,6 +54,29 @@ def events_between(first: date, last: date) -> list[ActivityEvent]:
         if version.abolished_on and first <= version.abolished_on <= last:
             events.append(ActivityEvent("abolished", version.abolished_on, version))
     return sorted(events, key=lambda event: event.day)
+
+
+def keys_among(changes: Sequence[Change]) -> list[str]:
+    """Return the keys of the activity events that a list of register changes (異動一覧) contains."""
+    listed = {
+        (change.version.entry, change.day, change.event == Event.ENDED)
+        for change in changes
+        if change.register is ACTIVITIES and change.event in (Event.NEW, Event.CHANGED, Event.ENDED)
+    }
+    if not listed:
+        return []
+    days = [day for _, day, _ in listed]
+    events = events_between(min(days), max(days))
+    return [
+        event.key for event in events if (event.version.activity_id, event.day, event.kind == "abolished") in listed
+    ]
+
+
+def _reported_keys(body: Body) -> set[str]:
+    """Return the keys of the events that `body` has heard, in an ActivityReport or in a list of register changes."""
+    items = AgendaItem.objects.filter(meeting__body=body, outcome__is_undone=False).exclude(matter_keys=[])
+    items = items.exclude(outcome__result__in=NO_DECISION).exclude(meeting__status=MeetingStatus.CANCELLED)
+    return {key for keys in items.values_list("matter_keys", flat=True) for key in keys}
 
 
 class ActivityReport(Matter):
@@ -94,15 +119,9 @@ class ActivityReport(Matter):
 
         It covers the days from the body's `hears_activities_from` to `day`.
         """
-        reported = cls._reported(body)
+        reported = _reported_keys(body)
         events = events_between(body.hears_activities_from or day, day)
         return cls(body, [event for event in events if event.key not in reported], day)
-
-    @classmethod
-    def _reported(cls, body: Body) -> set[str]:
-        items = AgendaItem.objects.filter(matter_kind=cls.code, matter_row=body.pk, outcome__is_undone=False)
-        items = items.exclude(outcome__result__in=NO_DECISION).exclude(meeting__status=MeetingStatus.CANCELLED)
-        return {key for keys in items.values_list("matter_keys", flat=True) for key in keys}
 
     @property
     def keys(self) -> list[str]:
@@ -143,12 +162,12 @@ class ActivityReport(Matter):
 def newer_report(item: AgendaItem, meeting: Meeting) -> ActivityReport | None:
     """Return a fresh report of registered, changed and abolished activities (業務) if the agenda item's is outdated.
 
-    Return None if it is up to date or not such a report, if the body no longer hears these reports, or once the
-    meeting's packet of papers has been finalized.
+    Return None if it is up to date or not such a report, or if the body no longer hears these reports. Once the
+    meeting's packet of papers has been finalized, a report is outdated only if the body has since heard a part of it.
     """
     if item.matter_kind != ActivityReport.code or meeting.body.hears_activities_from is None:
         return None
-    if meeting.distributions.filter(paper=None).exists():
+    if meeting.distributions.filter(paper=None).exists() and _reported_keys(meeting.body).isdisjoint(item.matter_keys):
         return None
     report = ActivityReport.of(meeting.body, timezone.localdate())
     return None if set(report.keys) == set(item.matter_keys) else report

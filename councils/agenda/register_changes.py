@@ -1,8 +1,10 @@
 """Words a list of register changes (異動一覧) as the text of a meeting paper."""
 
 from collections.abc import Sequence
+from datetime import date
 
 from django.db.models import Q
+from django.utils import timezone
 
 from councils.agenda.agenda import fullwidth
 from nerima_core.common.wareki import format_date
@@ -10,7 +12,9 @@ from nerima_core.history.conflicts import Difference
 from nerima_core.organization.models import User
 from nerima_core.printing.prose.paste_cleanup import BAR
 from registry.activities.models.custom_fields import defined_fields
+from registry.file_register.duties import judged, with_facts
 from registry.file_register.models import PersonalFileVersion
+from registry.file_register.publication import Outcome
 from registry.records.proposals import late_filings
 from registry.records.register.errata import excerpt
 from registry.records.register_changes.descriptions import describe
@@ -18,21 +22,18 @@ from registry.records.register_changes.events import Change, Event
 from registry.records.register_changes.registers import FILES
 
 _LEFT_OUT = "（記載省略）"
-_SECRET_EXCLUSIONS = {"national_interest", "criminal_investigation"}  # 法第74条第2項第1号・第2号
 
 
 def paper_text(changes: Sequence[Change], conditions: Sequence[str], user: User) -> str:
     """Return a table for each kind of change, in the markup of `printing.prose`.
 
-    A paper leaves the office, so it omits what the public register withholds (法第75条第3項) or exempts for
-    secrecy, the values of internal custom fields, and the words that a correction removed.
+    A paper leaves the office, so it omits what the public register of files does not show, the values of
+    internal custom fields, and the words that a correction removed.
     """
     descriptions = describe(changes, user, is_outgoing=True)
-    unpublished = Q(is_withheld=True) | ~Q(withheld_parts=[]) | ~Q(exclusions=[])
-    versions = PersonalFileVersion.objects.filter(unpublished).exclude(valid_from=None)
-    rows = list(versions.values_list("file", "is_withheld", "withheld_parts", "exclusions"))
-    unnamed = {file for file, is_whole, _, exclusions in rows if is_whole or _SECRET_EXCLUSIONS & {*exclusions}}
-    undescribed = unnamed | {file for file, _, parts, _ in rows if parts}
+    today = timezone.localdate()
+    unnamed = _unpublished_files(changes, today)
+    undescribed = unnamed | _files_with_version(~Q(withheld_parts=[]))
     internal = {field.label for field in defined_fields() if not field.is_public}
 
     def table_row(change: Change) -> str:
@@ -45,13 +46,31 @@ def paper_text(changes: Sequence[Change], conditions: Sequence[str], user: User)
         lines += [("", text) for text in ([_LEFT_OUT] if file in undescribed else words)]
         return "\n".join(BAR.join(" ".join(cell.replace(BAR, "／").split()) for cell in line) for line in lines)
 
-    lines = [f"台帳の異動（{len(changes):,}件）は、つぎのとおりです。", *(f"・{text}" for text in conditions)]
+    lines = [f"{format_date(today)}までに台帳に入力された異動（{len(changes):,}件）は、つぎのとおりです。"]
+    lines += [f"・{text}" for text in conditions]
     groups = {event: [change for change in changes if change.event == event] for event in Event}
     for number, event in enumerate(filter(groups.get, Event), 1):
         lines.append(f"{fullwidth(number)}　{event.label}（{len(groups[event]):,}件）")
         lines.append(BAR.join(["名称（台帳）", "異動日、所管課および内容"]))
         lines += map(table_row, sorted(groups[event], key=lambda change: change.day))
     return "\n".join(lines)
+
+
+def _unpublished_files(changes: Sequence[Change], day: date) -> set[int]:
+    """Return the files that have no place in the public register on `day`, or that were ever kept out of it."""
+    files = _files_with_version(Q(is_withheld=True) | ~Q(exclusions=[]))
+    keys = {change.version.pk for change in changes if change.register is FILES}
+    for version in with_facts(PersonalFileVersion.objects.filter(pk__in=keys), day):
+        decision, _ = judged(version, day=day)
+        is_published_until_counted = decision.outcome is Outcome.UNDECIDED and version.entry_register
+        if not (decision.register or is_published_until_counted):
+            files.add(version.file_id)
+    return files
+
+
+def _files_with_version(condition: Q) -> set[int]:
+    versions = PersonalFileVersion.objects.filter(condition).exclude(valid_from=None)
+    return set(versions.values_list("file", flat=True))
 
 
 def _in_words(change: Change, difference: Difference, *, is_internal: bool) -> str:

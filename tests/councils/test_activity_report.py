@@ -8,7 +8,9 @@ from django.utils import timezone
 
 from councils.agenda import matters
 from councils.agenda.services.agenda import refresh_agenda, remove_agenda_item
+from councils.agenda.services.carry_overs import add_carried_items
 from councils.agenda.services.matters import bring_matter
+from councils.agenda.services.register_changes import report_register_changes
 from councils.meetings.services.outcomes import record_outcome
 from councils.models import MeetingStatus, Result
 from councils.papers.packet import print_packet
@@ -18,6 +20,9 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
 from registry.activities.models import ActivityVersion
+from registry.records.register_changes.events import changes_for
+from registry.records.register_changes.periods import Period
+from tests.councils.factories import meeting_of
 from tests.councils.sittings import adjourned, sitting
 from tests.organization.factories import DepartmentFactory, person
 from tests.printing.papers import pages_of
@@ -124,3 +129,42 @@ def test_a_body_that_does_not_want_it_is_not_offered_it(meeting):
     assert offered(other) == []
     with refused(DomainError, match="の会議に追加してください"):
         bring_matter(other, matter=matter, actor=SYSTEM)
+
+
+def list_changes_of_2023(meeting):
+    officer = person(Role.OFFICE)
+    changes = changes_for(officer, Period(date(2023, 10, 1), date(2023, 12, 31)))
+    return report_register_changes(meeting=meeting, title="台帳の異動", changes=changes, conditions=[], actor=officer)
+
+
+def unreported(meeting):
+    return [event.kind for matter in offered(meeting) for event in matter.events]
+
+
+def test_what_was_heard_in_a_list_of_register_changes_is_reported(meeting):
+    item = list_changes_of_2023(meeting)
+    assert unreported(meeting) == ["new", "abolished", "changed"]
+    record_outcome(item, result=Result.REPORTED, actor=SYSTEM)
+    assert unreported(meeting) == ["changed"]
+
+
+def test_a_deferred_list_of_register_changes_counts_once_it_is_heard(meeting):
+    item = list_changes_of_2023(meeting)
+    record_outcome(item, result=Result.CONTINUED, actor=SYSTEM)
+    adjourned(meeting)
+    assert unreported(meeting) == ["new", "abolished", "changed"]
+    (carried,) = add_carried_items(meeting_of(meeting.term, held_on=date(2024, 3, 1)), actor=SYSTEM)
+    assert len(carried.matter_keys) == 2
+
+
+def test_a_finalized_packet_is_outdated_if_another_meeting_has_since_heard_its_activities(meeting):
+    later = meeting_of(meeting.term, held_on=date(2024, 3, 1))
+    (matter,) = offered(later)
+    item = bring_matter(later, matter=matter, actor=SYSTEM)
+    packet = print_packet(later, timezone.localdate(), False)
+    distribute(later, packet, source_digest=contents_digest(later), actor=SYSTEM)
+    record_outcome(list_changes_of_2023(meeting), result=Result.REPORTED, actor=SYSTEM)
+    with pytest.raises(DomainError, match="対象の業務"):
+        require_distributable(later)
+    refresh_agenda(later, actor=SYSTEM)
+    assert "防犯カメラの業務" not in item.papers.get().text

@@ -1,7 +1,7 @@
 """The list of register changes (異動一覧): its rows, who sees them, the graphs' figures, and the council's paper."""
 
 from dataclasses import replace
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from types import SimpleNamespace
 from uuid import uuid4
 
@@ -13,6 +13,7 @@ from django.utils import timezone
 
 from councils.agenda.register_changes import paper_text
 from councils.models import MeetingPaper
+from nerima_core.common.wareki import format_date
 from nerima_core.history.result_cache import ResultCache
 from nerima_core.history.write_context import SYSTEM, request_id
 from nerima_core.organization import rules
@@ -22,13 +23,15 @@ from nerima_privacy.reports.pictures import pictures
 from registry.activities import services
 from registry.activities.corrections import correct_activity
 from registry.activities.transfers.services import transfer_activity
+from registry.file_register.models import PersonalFileVersion
+from registry.file_register.services.steps import abolish_personal_file
 from registry.records.register.services import amending, record_ends
 from registry.records.register_changes.events import changes_for
 from registry.records.register_changes.periods import Period
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from registry.records.states import Route, Status
 from tests.councils.factories import TermFactory, meeting_of
-from tests.file_register.factories import changed_file, registered_file
+from tests.file_register.factories import changed_file, counted, registered_file
 from tests.organization.factories import DepartmentFactory, person
 from tests.records import factories as records
 from tests.registry.factories import registered_activity, submitted_change_of
@@ -157,6 +160,26 @@ def test_lists_what_began_changed_moved_and_ended_on_the_day_it_took_effect(ward
     assert holders == {"新規": ward.tax.full_name, "変更": ward.tax.full_name, "移管": ward.school.full_name}
 
 
+@pytest.mark.both_engines
+def test_an_abolition_that_the_office_enters_after_its_day_is_late(ward, office):
+    by_office = {"reason": "終了したため", "actor": person(Role.OFFICE)}
+    today = timezone.localdate()
+    for name, day in {"遅れた廃止": today - timedelta(days=42), "当日の廃止": today}.items():
+        services.abolish_activity(registered_activity(ward.tax, name=name), on=day, **by_office)
+        abolish_personal_file(registered_file(ward.tax, name=name), on=day, **by_office)
+    rows = rows_of(office, event="ended", q="廃止", **{"from": "R4.4.1"})
+    assert cells(rows, "名称", "事後届出") == [("当日の廃止", "なし")] * 2 + [("遅れた廃止", "あり")] * 2
+
+
+def test_an_unanswered_question_is_unconfirmed_and_not_blank(ward, office):
+    first, change = OUTSOURCING.model.objects.filter(outsourcing=ward.contract.outsourcing).order_by("pk")
+    first.store_as(SYSTEM, action="load_demo", sensitive_data="", answers={})
+    change.store_as(SYSTEM, action="load_demo", sensitive_data="no", answers={"cloud": ["no"]})
+    (row,) = rows_of(office, **YEAR, event="changed", **{"f.台帳": "外部委託"})
+    assert "【要配慮個人情報】未確認" in row["変更前"]
+    assert row["変更前"].count("】未確認") == 2
+
+
 def test_the_page_shows_the_first_changed_field_and_counts_the_others(ward, office):
     page = office.get(URL, YEAR).text
     for part in ("主な異動 11件", "移管 2件", '<b class="chg">受診歴</b>', "ほか1欄", "事後届出", "審議会の次第に追加"):
@@ -245,13 +268,17 @@ def test_the_list_becomes_a_paper_that_keeps_its_text_and_leaves_out_what_is_wit
     meeting = meeting_of(TermFactory())
     client.force_login(person(Role.SECRETARIAT))
     registered_file(ward.tax, date(2022, 5, 1), name="内偵の名簿", exclusions=["criminal_investigation"])
+    counted(registered_file(ward.tax, date(2022, 5, 1), name="少人数の名簿"), "30人")
+    counted(PersonalFileVersion.objects.filter(name="健診ファイル").last(), "5,000人")
     url = reverse("report_register_changes") + "?year=2022&f.区分=新規&f.区分=変更"
-    assert "7件の異動" in client.get(url).text
+    assert "8件の異動" in client.get(url).text
     assert client.post(url, {"meeting": meeting.pk, "title": "台帳の異動について"}).status_code == 303
     paper = MeetingPaper.objects.get(item__meeting=meeting, item__block__kind="report", is_ready=False)
-    for words in ("令和4年4月1日から令和5年3月31日まで", "新規（4件）", "記録範囲：40歳以上の区民 → 30歳以上の区民"):
+    for words in ("令和4年4月1日から令和5年3月31日まで", "新規（5件）", "記録範囲：40歳以上の区民 → 30歳以上の区民"):
         assert words in paper.text
+    assert paper.text.startswith(f"{format_date(timezone.localdate())}までに台帳に入力された異動（8件）")
     assert "内偵" not in paper.text
+    assert "少人数" not in paper.text
     assert "給付金" not in paper.text
     changed_file(registered_file(ward.tax, date(2021, 4, 1)), date(2022, 6, 1), scope="区民")
     assert MeetingPaper.objects.get(pk=paper.pk).text == paper.text

@@ -23,7 +23,7 @@ from registry.records.states import SETTLED
 
 _COPIED = (
     "title", "subject", "presenter", "amendment", "incident", "is_public", "closed_ground", "proposal", "point",
-    "is_oral", "public_title",
+    "is_oral", "public_title", "matter_keys",
 )  # fmt: skip
 _PUT_OFF = Q(is_removed=False, outcome__result=Result.CONTINUED, outcome__is_undone=False)
 _CANCELLED = Q(meeting__status=MeetingStatus.CANCELLED)

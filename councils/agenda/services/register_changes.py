@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from django.db import transaction
 
+from councils.agenda.activities import keys_among
 from councils.agenda.presenter_matching import PresenterMatcher
 from councils.agenda.register_changes import paper_text
 from councils.agenda.services.agenda import add_item, last_block
@@ -25,8 +26,8 @@ def report_register_changes(
 ) -> AgendaItem:
     """Add a report to the agenda, with the changes as its paper. Raises DomainError if there are none or too many.
 
-    The paper stores its text, so it prints the same whatever happens in the registers later. It is not final until the
-    secretariat has read it.
+    The paper stores its text and names the day on which it was drafted, so later entries do not make it false. It is
+    not final until the secretariat has read it. Once it is heard, its activities count as reported.
     """
     rules.require(actor, "report_register_changes", meeting)
     meeting = locked_meeting(meeting, actor, "add_agenda_item")
@@ -38,7 +39,8 @@ def report_register_changes(
             f"異動が{len(changes):,}件あり、一つの資料に収まりません。異動一覧で、期間または区分を絞り込んでください。"
         )
     presenters = PresenterMatcher().match(localize("情報公開課"), meeting.held_on, is_closed=False)
-    item = add_item(last_block(meeting, BlockKind.REPORT, actor), actor=actor, presenters=presenters, title=title)
+    block = last_block(meeting, BlockKind.REPORT, actor)
+    item = add_item(block, actor=actor, presenters=presenters, title=title, matter_keys=keys_among(changes))
     add_paper(item, title=item.title, text=text, actor=actor)
     notify_secretariat(item, "が、次第に追加されました。", actor)
     return item

@@ -4,8 +4,9 @@ from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import timedelta
 from functools import partial
+from typing import cast
 
-from django.db.models import OuterRef, Subquery
+from django.db.models import BooleanField, OuterRef, Subquery
 
 from nerima_core.common.wareki import format_date
 from nerima_core.history.changes import ValueFormatter
@@ -13,11 +14,13 @@ from nerima_core.history.conflicts import Difference
 from nerima_core.history.result_cache import ResultCache
 from nerima_core.organization import rules
 from nerima_core.organization.models import User
-from nerima_core.web.interview import fixture
 from registry.filing.timeline import is_same
-from registry.records.interview import stored_answers
+from registry.records.interview import answer_columns, stored_answers
+from registry.records.interview.question_definitions import questions
+from registry.records.models import RecordVersion
 from registry.records.register_changes.events import Change, Event, Trail
 from registry.records.register_changes.registers import RecordRegister, Register
+from registry.records.sheets.data_categories import UNCONFIRMED
 
 type Descriptions = dict[Change, list[Difference]]
 type Row = Mapping[str, object]
@@ -156,17 +159,24 @@ def _differences(register: Register, labels: Mapping[str, str], before: Row, aft
             continue
         field = register.field(name)
         if name == "answers":
-            yield from _changed_answers(old, new)  # type: ignore[arg-type]
+            yield from _changed_answers(*(_as_record(register, labels, row) for row in (before, after)))
         elif hasattr(field, "changed_parts"):
             yield from (Difference(*part) for part in field.changed_parts(old or {}, new or {}))
         elif formatter.shown(field, old) != formatter.shown(field, new):
-            yield Difference(label, formatter.shown(field, old), formatter.shown(field, new))
+            is_question = name in answer_columns.FIELDS or isinstance(field, BooleanField)
+            blank = UNCONFIRMED if is_question else ""
+            yield Difference(label, formatter.shown(field, old) or blank, formatter.shown(field, new) or blank)
 
 
-def _changed_answers(before: stored_answers.Stored, after: stored_answers.Stored) -> Iterator[Difference]:
-    old = stored_answers.inheritable_answers(before)
-    new = stored_answers.inheritable_answers(after)
-    for key in old | new:
-        texts = [stored_answers.words(key, answers.get(key, [])) for answers in (old, new)]
-        if texts[0] != texts[1]:
-            yield Difference(fixture("interview")["questions"][key]["label"], *texts)
+def _as_record(register: Register, names: Collection[str], row: Row) -> RecordVersion:
+    return cast(RecordVersion, register.model(**{name: row[name] for name in names}))
+
+
+def _changed_answers(before: RecordVersion, after: RecordVersion) -> Iterator[Difference]:
+    for key in stored_answers.inheritable_answers(before.answers) | stored_answers.inheritable_answers(after.answers):
+        question = questions()[key]
+        blank = "" if question.when else UNCONFIRMED  # a conditional question may not have been asked
+        old = question.words(before) or blank
+        new = question.words(after) or blank
+        if old != new:
+            yield Difference(question.label, old, new)

@@ -53,9 +53,12 @@ class Version(NamedTuple):
 
 
 class FiledEnd(NamedTuple):
-    """An accepted request to end an entry. `day` is the first day without it, if the request settles that."""
+    """An accepted request to end an entry. `day` is the first day without it, if the request settles that.
 
-    pk: int
+    `pk` is None if the office entered the end without a request. `filed_on` is then the day of that entry.
+    """
+
+    pk: int | None
     day: date | None
     filed_on: date | None
 
@@ -149,7 +152,12 @@ class FiledRegister(Register):
         granted = self.model.history.filter(id=OuterRef("pk"), action__startswith="register_")
         requests = self.rows.filter(Exists(granted), ends_on__isnull=False).order_by("pk")
         rows = requests.values_list(self.identity, "pk", self._first_submission())
-        return {entry: FiledEnd(pk, None, filed_on) for entry, pk, filed_on in rows}
+        # The system only carries over old abolitions, whose day of filing is unknown.
+        writes = self.model.history.filter(action__startswith="abolish_")
+        entered = writes.exclude(history_user_id=None).order_by("history_id")
+        days = entered.values_list(f"{self.identity}_id", TruncDate("history_date"))
+        ends = {entry: FiledEnd(None, None, day) for entry, day in days}
+        return ends | {entry: FiledEnd(pk, None, filed_on) for entry, pk, filed_on in rows}
 
     def compared_fields(self, *, is_correction: bool) -> dict[str, str]:
         names = [*self.editable, *(["valid_from", "valid_to"] if is_correction else [])]

@@ -12,6 +12,8 @@ from nerima_core.organization.models.users import in_service
 from nerima_core.organization.permissions.delegated_actions import SECTION_STAFF_ACTIONS
 
 SECTION_STAFF = (Role.CLERK, Role.HEAD, Role.IT)  # who do what is given to their 課
+# The office and the audit unit can be audited too, and their staff need not have a department's roles.
+AUDITED_STAFF = (*SECTION_STAFF, Role.OFFICE, Role.AUDITOR)
 _SUCCESSIONS = 3  # that an open case is followed through
 
 
@@ -25,6 +27,8 @@ def holders(roles: Iterable[Role], day: date, department: Department | None = No
 
 def roles_for(row: Model) -> tuple[Role, ...]:
     """Who of its department hear of `row`: the IT section's staff too, where it is given to a 課."""
+    if row._meta.label in ("audits.Audit", "audits.AuditFinding"):
+        return AUDITED_STAFF
     return SECTION_STAFF if f"view_{row._meta.model_name}" in SECTION_STAFF_ACTIONS else (Role.CLERK, Role.HEAD)
 
 

@@ -29,7 +29,7 @@ def results(wording: Wording, audits: Sequence[Audit]) -> str:
     rows = [BAR.join(wording["texts"]["columns"])]
     rows += [line for audit in audits for line in _lines(audit, wording, with_states)]
     said = [audit for audit in audits if audit.remarks and audit.status == AuditStatus.SETTLED]
-    remarks = [f"【{audit.name}に対する所見】\n{audit.remarks}" if len(said) > 1 else audit.remarks for audit in said]
+    remarks = [f"【{audit.name}に対する所見】\n{audit.remarks}" for audit in said]
     return "\n\n".join(["\n".join(rows), *remarks])
 
 

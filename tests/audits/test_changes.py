@@ -243,6 +243,7 @@ def test_every_json_field_is_named_unless_it_holds_plain_words():
             [{"on": "2024-06-03", "days": 9}],
             "令和6年6月3日（9日間）",
         ),
+        ("dispatches.dispatch.kind", "audit-paper", "監査の資料"),
         ("dispatches.dispatch.returns", [{"returned_on": "2024-06-03"}], "令和6年6月3日"),
         ("dispatches.dispatch.options", {"remark": "見本", "telling": 3}, "備考：見本\nその他：保存値のとおり"),
     ],

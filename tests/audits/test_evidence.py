@@ -65,6 +65,16 @@ def test_the_evidence_of_a_record_verifies_without_the_application(auditor, depa
     assert [row.cells[table.columns.index("理由・取込みのファイル")] for row in table.rows] == ["試験のため", "=1+1"]
 
 
+def test_the_cover_says_what_each_of_its_counts_covers(auditor, department, tmp_path):
+    for name in ("保育課", "学務課"):
+        department.store_as(SYSTEM, action="edit_organization", reason="試験のため", name=name)
+        end_transaction()
+    asked = {"register": "organization.department", "q": "保育課"}
+    folder = unpacked(auditor.get(reverse("change_evidence"), asked), tmp_path)
+    text = "".join(text_of((folder / "changes.pdf").read_bytes()).split())
+    assert "「変更の一覧」の2件と、変更前の値を示す履歴など1件を検証しました。" in text
+
+
 def test_a_changed_byte_is_told_in_whichever_file(auditor, department, tmp_path):
     asked = {"register": "organization.department", "q": "税務課"}
     folder = unpacked(auditor.get(reverse("change_evidence"), asked), tmp_path)

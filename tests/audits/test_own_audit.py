@@ -5,17 +5,20 @@ from django.urls import reverse
 from django.utils import timezone
 
 from nerima_core.common import fiscal_year
+from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import ReasonRequired
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role, User
+from oversight.audits import drafting
 from oversight.audits.forms.audits import PlanAuditForm
 from oversight.audits.models import Audit
 from oversight.audits.plan_access import OwnAuditPlan
 from oversight.audits.rotation import services as rotations
 from oversight.audits.services import planning
-from oversight.audits.services.findings import add_finding
-from oversight.audits.views.printouts import result_fragment
-from tests.audits.factories import answered, planned
+from oversight.audits.services.findings import add_finding, move_finding_due
+from oversight.audits.services.results import settle_audit
+from oversight.audits.views.printouts import improvement_fragment, result_fragment
+from tests.audits.factories import answered, found, planned
 from tests.client import Client
 from tests.ending import end_transaction
 from tests.organization.factories import DepartmentFactory, person
@@ -166,3 +169,41 @@ def test_the_only_officer_audits_the_sections_that_it_acts_for():
     officer, audit = person(Role.OFFICE), planned()
     choose_one_officer()
     assert answered(audit, actor=User.objects.get(pk=officer.pk)).held_on
+
+
+def test_the_offices_staff_are_notified_of_their_own_audit():
+    office = DepartmentFactory(name="情報公開課")
+    officer = person(Role.OFFICE, office)
+    auditor = person(Role.AUDITOR)
+    finding = found(office)
+    today = timezone.localdate()
+    move_finding_due(finding, due_on=today, reason="延長のため", actor=auditor, on=today)
+    assert plan_on_page(auditor, office).status_code == 303
+    texts = officer.notices.order_by("pk").values_list("text", flat=True)
+    for words, text in zip(("結果が確定しました", "改善の期限は", "が計画されました"), texts, strict=True):
+        assert words in text
+
+
+def test_the_audited_office_is_offered_only_the_report_of_an_improvement():
+    office = DepartmentFactory(name="情報公開課")
+    finding = found(office)
+    page = signed_in(person(Role.OFFICE, office)).get(finding.get_absolute_url())
+    assert page.context["may"] == {"report_improvement"}
+    assert "期限の変更が必要な場合は" in page.text
+
+
+def test_the_councils_paper_names_the_department_of_a_single_opinion():
+    audit = found().audit
+    audit.remarks = "おおむね適正である。"
+    text = drafting.results({"texts": {"columns": [], "nothing": "なし"}}, [audit])
+    assert text.endswith(f"【{audit.name}に対する所見】\nおおむね適正である。")
+
+
+def test_a_printout_says_when_the_result_was_finalized_and_which_day_it_describes():
+    finding = found()
+    today = format_date(timezone.localdate())
+    audit = settle_audit(answered(planned()), actor=person(Role.AUDITOR), on=timezone.localdate())
+    assert f"結果の確定日</th><td>{today}" in result_fragment(audit)
+    assert "結果の確定日" not in result_fragment(finding.audit)  # the system entered it, as for an audit on paper
+    for printout in (result_fragment(finding.audit), improvement_fragment(finding)):
+        assert f"出力日</th><td>{today}" in printout

@@ -14,7 +14,7 @@ from nerima_core.history.write_context import Actor
 from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.services import tell
 from nerima_core.organization import rules
-from nerima_core.organization.charge_holders import holders
+from nerima_core.organization.charge_holders import AUDITED_STAFF, holders
 from nerima_core.organization.locks import lock_rows
 from nerima_core.organization.models import Department, User
 from nerima_core.organization.models.users import in_service
@@ -128,7 +128,8 @@ def drop_audit(audit: Audit, *, reason: str, actor: Actor) -> Audit:
     """監査の取りやめ: it leaves the plan and stays with its reason. Raises OwnAuditPlan, ReasonRequired."""
     audit = _locked_for_planner(audit, actor, "drop_audit", reason)
     audit.store_as(actor, action="drop_audit", reason=reason, status=AuditStatus.DROPPED, drop_reason=reason)
-    for user in _carrying_out(audit):
+    audited = holders(AUDITED_STAFF, timezone.localdate(), audit.department)  # `notified_actions` notifies them
+    for user in _carrying_out(audit).difference(audited):
         if isinstance(actor, User) and user != actor and rules.may_on(user, "view_audit", audit):
             tell(user, mailable(f"{audit}は、取りやめになりました。"), audit.get_absolute_url())
     return audit

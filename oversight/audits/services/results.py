@@ -12,7 +12,7 @@ from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import Actor
 from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.services import tell
-from nerima_core.organization.charge_holders import SECTION_STAFF, holders
+from nerima_core.organization.charge_holders import AUDITED_STAFF, holders
 from oversight.audits.independence import departments_of, require_other_department
 from oversight.audits.keeping import EVIDENCE
 from oversight.audits.models import Audit, AuditAnswer, AuditItem, AuditStatus, Reply
@@ -107,7 +107,7 @@ def settle_audit(audit: Audit, *, actor: Actor, on: date) -> Audit:
     audit.store_as(actor, action="settle_audit", status=AuditStatus.SETTLED)
     asked = [("audit_findings", one) for one in audit.findings.standing()]
     words = f"指摘事項が{len(asked)}件あります。改善を報告してください。" if asked else "指摘事項はありません。"
-    for user in (one for one in holders(SECTION_STAFF, on, audit.department) if one != actor):
+    for user in (one for one in holders(AUDITED_STAFF, on, audit.department) if one != actor):
         tell(user, mailable(f"個人情報保護に関する監査の結果が確定しました。{words}"), audit.get_absolute_url(), asked)
     return audit
 

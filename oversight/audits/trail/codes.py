@@ -12,6 +12,7 @@ from nerima_core.common import fiscal_year
 from nerima_core.common.breach_rules import REPORT_CRITERIA
 from nerima_core.common.tables.decoding import LABELS as ENCODINGS
 from nerima_core.common.wareki import format_date
+from nerima_core.dispatches import kinds as paper_kinds
 from nerima_core.exchange import registers
 from nerima_core.exchange.importing.operations import Operation
 from nerima_core.exchange.options import LeftOut
@@ -194,6 +195,7 @@ NAMERS: dict[str, Namer] = {
     ),
     "disclosures.letter.layout_code": _layout,
     "disclosures.outcome.draft_scope": _by_value(_draft_scope),
+    "dispatches.dispatch.kind": _by_value(lambda code: paper_kinds.get(code).label),
     "dispatches.dispatch.made_from": _ISSUED,
     "dispatches.dispatch.options": _by_value(_issue_options),
     "dispatches.dispatch.returns": _by_value(lambda rows: "、".join(_day(row["returned_on"]) for row in rows)),

@@ -64,6 +64,11 @@ class Evidence:
             return f"{len(self.links):,}件の履歴に、異常が{len(self.faults):,}件あります"
         return f"{len(self.links):,}件の履歴に、改ざんはありません"
 
+    @property
+    def unlisted_count(self) -> int:
+        """The number of links that were verified but are not listed, such as those with a change's earlier values."""
+        return len(self.links) - len(self.changes)
+
 
 def changes_in(links: Iterable[Link], compare: indexing.Compare = between) -> list[IndexedChange]:
     """Return the changes that the links record, without their internal fields."""

@@ -24,7 +24,7 @@ from oversight.audits.forms.findings import (
     MoveFindingDueForm,
     WithdrawFindingForm,
 )
-from oversight.audits.independence import OwnReport
+from oversight.audits.independence import OwnReport, is_own_audit
 from oversight.audits.models import AuditFinding, AuditStatus
 from oversight.audits.services import findings as services
 from oversight.audits.views.base import LIST_PAGE, AuditFormView
@@ -84,12 +84,15 @@ def view_auditfinding(request: HttpRequest, pk: int) -> HttpResponse:
     may = rules.allowed(request.user, _ACTIONS, finding)
     settled = finding.audit.status == AuditStatus.SETTLED
     may -= {"edit_finding"} if settled else {"report_improvement"}
+    is_audited = is_own_audit(request.user, finding.audit.department, timezone.localdate())
+    if is_audited:
+        may &= {"report_improvement"}
     if finding.has_lapsed:
         may.clear()
     due_on = finding.due_on if finding.status == "open" and not finding.has_lapsed else None
     returns = list(finding.history.filter(action="return_improvement").order_by("history_id"))
     earlier = returns[:-1] if finding.return_reason else returns  # the last one is still shown as the present report
-    context = {"finding": finding, "may": may, "due_on": due_on, "earlier": earlier}
+    context = {"finding": finding, "may": may, "due_on": due_on, "earlier": earlier, "is_audited": is_audited}
     if "confirm_improvement" in may and services.is_own_report(finding, request.user, timezone.localdate()):
         context["own_report"] = OwnReport.default_message
     return render(request, "audits/finding.html", context)

@@ -1,7 +1,10 @@
 """Prints an audit's result and a finding's improvement report (改善報告) as PDFs, from the current data."""
 
+from datetime import date
+
 from django.http import HttpResponse
 from django.template.loader import render_to_string
+from django.utils import timezone
 from django.views.decorators.http import require_GET
 
 from nerima_core.common.templatetags.wording import wareki_plain
@@ -62,7 +65,16 @@ def result_fragment(audit: Audit) -> str:
     if audit.with_security:
         method += "（セキュリティ監査と併せて実施）"
     facts = [*_facts(audit), ("方法", method)] if method else _facts(audit)
-    return _fragment(_result_title(audit), [*facts, ("監査員", "、".join(map(str, team)))], tables)
+    facts.append(("監査員", "、".join(map(str, team))))
+    if audit.status == AuditStatus.SETTLED and (day := _finalized_on(audit)):
+        facts.append(("結果の確定日", wareki_plain(day)))
+    return _fragment(_result_title(audit), facts, tables)
+
+
+def _finalized_on(audit: Audit) -> date | None:
+    """Return the day on which the result was last finalized, or None if it was carried over from paper."""
+    write = audit.history.filter(action="settle_audit").order_by("history_id").last()
+    return timezone.localdate(write.history_date) if write and write.history_user_id else None
 
 
 def _state_of(finding: AuditFinding) -> str:
@@ -101,7 +113,9 @@ def _text(heading: str, text: str) -> Table:
 
 
 def _fragment(title: str, facts: list[tuple[str, str]], tables: list[Table]) -> str:
-    return render_to_string("audits/_sheet_tables.html", {"title": title, "facts": facts, "tables": tables})
+    printed_on = ("出力日", f"{wareki_plain(timezone.localdate())}（改善の期限と状態は、この日のものです。）")
+    context = {"title": title, "facts": [*facts, printed_on], "tables": tables}
+    return render_to_string("audits/_sheet_tables.html", context)
 
 
 def _printed(request: SignedInRequest, row: Audit | AuditFinding, title: str, fragment: str) -> HttpResponse:

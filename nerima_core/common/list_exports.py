@@ -169,17 +169,20 @@ def _json(content: dict[str, Any], status: int = 200) -> HttpResponse:
     return JsonResponse(content, status=status, headers=headers, json_dumps_params={"ensure_ascii": False})
 
 
-def offer(request: HttpRequest, columns: Sequence[Column]) -> dict[str, Any]:
+def offer(request: HttpRequest, columns: Sequence[Column], *, is_tally: bool = False) -> dict[str, Any]:
     """Return the template context for a list's column chooser and export menu."""
     titles = [column.label for column in columns]
     labels = [column.export_label or column.label for column in columns]
     choice = column_selection.choice(request, labels, _main(columns), titles)
-    return {"columns": choice, "exports": menu(request, has_pdf=True)}
+    return {"columns": choice, "exports": menu(request, has_pdf=True, is_tally=is_tally)}
 
 
-def menu(request: HttpRequest, *, has_pdf: bool = False) -> list[dict[str, Any]]:
+def menu(request: HttpRequest, *, has_pdf: bool = False, is_tally: bool = False) -> list[dict[str, Any]]:
     """Return the groups of the export menu (書き出す), each as `{"label", "links"}`. The links keep all filters."""
     groups = [("一覧の項目", FORMATS | ({PDF: "PDF"} if has_pdf else {}), "")]
+    if is_tally:
+        rows = dict(FORMATS)
+        groups = [("集計表", {"xlsx": rows.pop("xlsx"), PDF: "PDF"}, ""), ("集計の対象の一覧", rows, "")]
     if _whole(request):
         groups.append(("すべての項目（取込み用の形式）", FORMATS, ALL_ITEMS))
     return [
@@ -236,7 +239,7 @@ def _as_json(export: Export) -> dict[str, Any]:
 
 def _as_shown(request: HttpRequest, export: Export) -> Export:
     places = column_selection.shown(export.columns, export.main, request.GET)
-    if export.tally and requested_format(request) == "xlsx":
+    if export.tally:
         counted = [place for place, name in enumerate(export.columns) if name in export.tally.counted_by]
         places = sorted({*places, *counted})
     rows = ([texts[place] for place in places] for texts in export.rows)

@@ -256,7 +256,8 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
         }
         if not self.exportable:
             return frame
-        offer = list_exports.offer(self.request, [one.for_export() for one in self.query.shown])
+        shown = [one.for_export() for one in self.query.shown]
+        offer = list_exports.offer(self.request, shown, is_tally=bool(self.tally))
         extra = self.query.columns
         more = [(one.name, one.label) for one in extra if one.is_extra]
         sets = [
@@ -283,13 +284,15 @@ class ListView(PageMixin, generic.base.ContextMixin, generic.View):
     def _caption(self) -> str:
         """Return the table's caption.
 
-        If the user has sorted the list, it names that order instead of the default one.
+        If the user has sorted the list, it names that order instead of the default one. A tally has its own order, so
+        its caption names none.
         """
         caption = self.caption.format(view=self, day=format_date(self.day))
-        if not (order := panels.sort_order_label(self.query)):
+        order = panels.sort_order_label(self.query)
+        if not (order or self.tally):
             return caption
         what = [part for part in caption.partition("。")[0].split("、") if not part.endswith("順")]
-        return f"{'、'.join(what)}。{order}。"
+        return "、".join(what) if self.tally else f"{'、'.join(what)}。{order}。"
 
     def get_status(self) -> int:
         """Return the response's HTTP status. Override it to return 422 when a list's own form is invalid."""

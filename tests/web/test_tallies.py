@@ -115,7 +115,11 @@ def test_the_page_and_every_file_state_the_cross_table_and_the_unknown_count(off
     assert list(book["集計"].values)[1] == ("区民部", 3, 1, 4, 4)
     assert [sheet.name for sheet in read_book("a.xlsx", content).sheets] == ["事故"]
 
+    headings = office.get(f"{url}&export=csv-utf8").content.decode("utf-8-sig").splitlines()[0]
+    assert {"部", "種別"} <= set(headings.replace('"', "").split(","))
+
     printed = "".join("".join(pages_of(office.get(f"{url}&export=pdf").content)).split())
+    assert "新しい順" not in printed
     for text in ("事故部別・種別別の件数", "条件：要配慮個人情報：あり", "件数：4件ほかに未確認：4件", "区民部3144"):
         assert text in printed
 

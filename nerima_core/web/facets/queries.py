@@ -272,12 +272,12 @@ class ListQuery:
         """The columns to display: the regular ones, plus the extra ones that the user chose.
 
         If the user chose none, an extra column is shown when the list is sorted by it or its filter allows several
-        values. A workbook also has the columns that its tally counts by.
+        values. A file, or JSON, also has the columns that its tally counts by.
         """
         wanted = set(self.params.getlist(column_selection.NAME))
         if not any(column.name in wanted for column in self.columns):
             wanted = {self.sorted_by, *(name for name, one in self.conditions.items() if not _is_one_value(one))}
-        if self.params.get("export") == "xlsx" and self.params.get(TALLY):
+        if self.params.get(TALLY) and (self.params.get("export") or self.params.get("format") == "json"):
             wanted |= {self.params.get(TALLY, ""), self.params.get(ACROSS, "")}
         return [column for column in self.columns if not column.is_extra or column.name in wanted]
 

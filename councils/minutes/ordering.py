@@ -4,6 +4,8 @@ from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
+from django.db.models import Subquery
+
 from councils.agenda import agenda
 from councils.agenda.agenda import Line
 from councils.agenda.numbering import rule_of
@@ -34,9 +36,43 @@ def agenda_lines(meeting: Meeting) -> list[Line]:
     return [line for part in agenda.read(meeting) for line in part.lines]
 
 
-def ordered_utterances(minutes: Minutes, lines: Sequence[Line] | None = None) -> list[Utterance]:
-    """Return the minutes' utterances in print order.
+def in_order_heard(lines: Sequence[Line], heard: Sequence[int]) -> list[Line]:
+    """Sort the agenda items by their start times, and otherwise as in `heard`, a list of item ids.
 
+    An item that has no start time and is not in `heard` keeps its place on the agenda.
+    """
+    by_id = {line.item.pk: line for line in lines}
+    lines = _rearranged(lines, [by_id[pk] for pk in dict.fromkeys(heard) if pk in by_id])
+    timed = sorted((line.item.begun_at, place) for place, line in enumerate(lines) if line.item.begun_at)
+    return _rearranged(lines, [lines[place] for _, place in timed])
+
+
+def _rearranged(lines: Sequence[Line], moved: Sequence[Line]) -> list[Line]:
+    """Return `lines` with those in `moved` in that order, and the others in their places."""
+    ids = {line.item.pk for line in moved}
+    remaining = iter(moved)
+    return [next(remaining) if line.item.pk in ids else line for line in lines]
+
+
+def _stored_order(minutes: Minutes, rows: Sequence[Utterance], lines: Sequence[Line]) -> list[int]:
+    """Return the item ids in the order of the stored headings, which is all that remains of a transcript's order.
+
+    Return `[]` if the agenda's order applies: no speech has been entered, or the agenda was rearranged since.
+    """
+    order = [row.item_id for row in rows if row.item_id and row.kind == LineKind.HEADING]
+    if all(row.kind for row in rows) or order == [line.item.pk for line in lines]:
+        return []
+    writes = Utterance.history.filter(minutes=minutes.pk, kind=LineKind.HEADING).order_by("-history_id")
+    arrangements = Meeting.history.filter(id=minutes.meeting_id, action="arrange_agenda")
+    return [] if arrangements.filter(history_date__gt=Subquery(writes.values("history_date")[:1])).exists() else order
+
+
+def ordered_utterances(
+    minutes: Minutes, lines: Sequence[Line] | None = None, *, heard: Sequence[int] = ()
+) -> list[Utterance]:
+    """Return the minutes' utterances in print order, with the agenda items in the order in which they were heard.
+
+    `heard` has the item ids in the order of a transcript that is being pasted.
     Until the minutes are finalized, the lines generated from the meeting's record are rebuilt as unsaved objects.
     Minutes that were imported, or are still in the format from before release 0.8.0, have only their stored lines.
     """
@@ -45,6 +81,9 @@ def ordered_utterances(minutes: Minutes, lines: Sequence[Line] | None = None) ->
     if minutes.settled_on or not minutes.follows_record:
         return rows
     lines = agenda_lines(minutes.meeting) if lines is None else lines
+    lines = in_order_heard(lines, _stored_order(minutes, rows, lines))
+    if heard:
+        lines = in_order_heard(lines, heard)
     speech: dict[int, list[Utterance]] = defaultdict(list)
     for row in rows:
         if row.item_id and not row.kind:

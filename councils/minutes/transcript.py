@@ -16,12 +16,14 @@ from councils.minutes.importing.source import source_of, split_lines
 from councils.minutes.importing.speakers import MEMBER_ROLES
 from councils.minutes.importing.speech import MEMBER_NAMED, UNLISTED, UNLISTED_TITLE, SpeechReader
 from councils.minutes.importing.utterances import read_utterances
+from councils.minutes.ordering import in_order_heard
 from councils.models import AgendaItem, Meeting
 from nerima_core.history.errors import DomainError
 
 MAX_TRANSCRIPT = 200_000  # characters
 _MAX_REMARK = 300
 _NAMED_LINES = 5
+_OTHER_ORDER = "反訳の議題の順序が、当日の記録と異なります。発言内容は、審議開始の時刻の順に並べました。"
 
 
 @dataclass
@@ -44,13 +46,15 @@ class Transcript:
     """The result of parsing a transcript.
 
     `notes` has a sentence for each thing changed or omitted. `missing` lists the expected headings that the text lacks.
-    `warnings` has a sentence for each absent member who is named as a speaker.
+    `warnings` has a sentence for each absent member who is named as a speaker, and one if the start times contradict
+    `heard`, the item ids in the order of their title lines.
     """
 
     speeches: list[Speech] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
     missing: list[str] = field(default_factory=list)
     warnings: list[str] = field(default_factory=list)
+    heard: list[int] = field(default_factory=list)
 
 
 def read_transcript(text: str, meeting: Meeting, lines: Sequence[Line]) -> Transcript:
@@ -90,6 +94,8 @@ def read_transcript(text: str, meeting: Meeting, lines: Sequence[Line]) -> Trans
         if is_absent_member(label, meeting)
     }
     found.warnings = list(absent.values())
+    found.heard = list(dict.fromkeys(lines[item.place].item.pk for item in titles.values() if item))
+    found.warnings += _order_warnings(lines, found.heard)
     for one in said:
         speaker = one.speaker
         if speakers.names_a_member(speaker):
@@ -105,6 +111,11 @@ def read_transcript(text: str, meeting: Meeting, lines: Sequence[Line]) -> Trans
     if headings:
         found.notes.append(f"見出しの行は、発言に含めていません（{'、'.join(headings.values())}）。")
     return found
+
+
+def _order_warnings(lines: Sequence[Line], heard: list[int]) -> list[str]:
+    printed = [line.item.pk for line in in_order_heard(lines, heard) if line.item.pk in heard]
+    return [] if printed == heard else [_OTHER_ORDER]
 
 
 def _closing_line(lines: Sequence[TextLine]) -> float:

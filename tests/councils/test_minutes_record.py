@@ -6,9 +6,9 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from councils.agenda.services.agenda import add_block, add_item, give_number
+from councils.agenda.services.agenda import add_block, add_item, arrange_agenda, give_number
 from councils.meetings.services.attendance import record_presence
-from councils.meetings.services.outcomes import record_outcome, settle_items, undo_outcome
+from councils.meetings.services.outcomes import begin_items, record_outcome, settle_items, undo_outcome
 from councils.members.services.members import hold_office
 from councils.minutes import sheets
 from councils.minutes.changes import minutes_changes
@@ -360,3 +360,53 @@ def test_a_pasted_line_of_explanation_is_printed_once(client, meeting, is_named_
     minutes = settled(minutes)
     assert [speaker for speaker, _ in printed(minutes)] == ["", "会長", "情報公開課長", ""]
     assert minutes_changes(minutes) == []
+
+
+@pytest.mark.parametrize("known_from", ["times", "transcript"])
+def test_the_proceedings_follow_the_order_heard_and_the_agenda_stays(client, meeting, known_from):
+    closed, heard_first = meeting.items.all()
+    closed.store_as(SYSTEM, action="edit_agenda_item", is_public=False, closed_ground="人事")
+    for item, minute in ((heard_first, 5), (closed, 25)):
+        if known_from == "times":
+            begin_items(meeting, [item], at=time(10, minute), actor=SYSTEM)
+        record_outcome(item, result=Result.APPROVED, at=time(10, minute + 10), actor=SYSTEM)
+    minutes = begin_minutes(adjourned(meeting), actor=SYSTEM)
+    announced = sheets.values(minutes)["parts"]
+    said = {
+        "opening": "（会長）開会します。",
+        heard_first.pk: "（会長）ここからは非公開とします。",
+        closed.pk: "（委員）伏せる話です。",
+        "closing": "（会長）以上で閉会します。",
+    }
+    if known_from == "times":
+        write(client, minutes, **{f"said-{key}": words for key, words in said.items()})
+    else:
+        transcript = "{}\n財産調査について\n{}\n基準の見直しについて\n{}\n閉会\n{}".format(*said.values())
+        write(client, minutes, transcript=transcript)
+    minutes = publish_minutes(settled(minutes), actor=SYSTEM)
+    assert [text for _, text in lines(sheets.public_values(minutes))] == [
+        "開会します。", SECOND, "ここからは非公開とします。", "原案どおり承認",
+        "諮問（１）【諮問第１号】非公開の議題", "議題１件を、非公開で審議しました。", "以上で閉会します。",
+    ]  # fmt: skip
+    assert minutes.utterances.get(text="伏せる話です。").item == closed
+    assert sheets.values(minutes)["parts"] == announced
+    heard_first.store_as(SYSTEM, action="begin_items", begun_at=time(10, 50))
+    assert printed(minutes)[1] == ("", SECOND)  # Finalized minutes print their stored rows.
+
+
+def test_a_rearranged_agenda_and_then_the_start_times_overrule_the_order_of_the_draft(client, meeting):
+    first, second = meeting.items.all()
+    minutes = begin_minutes(meeting, actor=SYSTEM)
+    write(client, minutes, **{f"said-{first.pk}": "（委員）基準の話です。"})
+    meeting.refresh_from_db()
+    order = [(first.block_id, [second.pk, first.pk])]
+    arrange_agenda(meeting, order=order, agenda_lock=meeting.agenda_lock, actor=SYSTEM)
+    assert printed(minutes)[-1] == ("委員", "基準の話です。")
+    for item, minute in ((first, 5), (second, 25)):
+        item.refresh_from_db()
+        item.store_as(SYSTEM, action="begin_items", begun_at=time(10, minute))
+    page = write(
+        client, minutes, transcript="財産調査について\n（委員）調査の話です。\n基準の見直しについて\n（会長）はい。"
+    )
+    assert "審議開始の時刻の順" in page.text
+    assert printed(minutes)[-1] == ("委員", "調査の話です。")

@@ -221,7 +221,9 @@ class MinutesEditorForm(SpeakerFieldsForm):
             if given.get(f"said-{section.key}"):
                 self._read_under(section, check)
         if given.get("transcript"):
-            missing = self._read("transcript", check).missing
+            read = self._read("transcript", check)
+            self.pasted.heard = read.heard
+            missing = read.missing
             # Otherwise closed speech could be published, or public speech withheld.
             if missing and self.has_closed_item:
                 self.add_error("transcript", f"「{'」「'.join(missing)}」の行がないため、発言を振り分けられません。")
@@ -294,6 +296,7 @@ class MinutesEditorForm(SpeakerFieldsForm):
             "edited": edited,
             "removed": removed,
             "pasted": self.pasted.speeches,
+            "heard": self.pasted.heard,
         }
 
 

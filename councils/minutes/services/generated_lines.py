@@ -1,5 +1,7 @@
 """Saves the header fields and lines that minutes generate from the meeting's record."""
 
+from collections.abc import Sequence
+
 from councils.minutes.changes import live_headings
 from councils.minutes.legacy_lines import invented_lines
 from councils.minutes.ordering import ordered_utterances, printed_content
@@ -19,16 +21,17 @@ def redraft_headings(minutes: Minutes, actor: Actor) -> None:
         minutes.store_as(actor, action=_ACTION, lock=minutes.lock + 1, **headings)
 
 
-def redraft_lines(minutes: Minutes, actor: Actor) -> None:
+def redraft_lines(minutes: Minutes, actor: Actor, *, heard: Sequence[int] = ()) -> None:
     """Update the draft minutes' generated utterance rows, and the order of all rows, from the meeting's record.
 
+    `heard` is as for `ordered_utterances`.
     Does nothing unless the minutes have `follows_record` set. The caller must lock the minutes.
     """
     if minutes.settled_on or not minutes.follows_record:
         return
     stored = {(row.item_id, row.kind): row for row in minutes.utterances.filter(is_removed=False).exclude(kind="")}
     moved = []
-    for position, line in enumerate(ordered_utterances(minutes)):
+    for position, line in enumerate(ordered_utterances(minutes, heard=heard)):
         row = stored.pop((line.item_id, line.kind), line)
         if row.pk is None or printed_content(row) != printed_content(line):
             row.store_as(

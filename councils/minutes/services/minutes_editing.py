@@ -27,14 +27,15 @@ def save_minutes(
     edited: Mapping[Utterance, Mapping[str, Any]] | None = None,
     removed: Sequence[Utterance] = (),
     pasted: Sequence[Speech] = (),
+    heard: Sequence[int] = (),
     ward_side: Sequence[str] | None = None,
     explainers: Mapping[int, str] | None = None,
 ) -> list[Utterance]:
     """Save all edits to the minutes in one transaction, and return the added utterances.
 
     The instances must have the `lock` values with which they were loaded. Each speech in `pasted` is added under its
-    agenda item. `ward_side` (the job titles of the attending officials) and `explainers` (who presented each item) are
-    saved in the meeting's record.
+    agenda item, and `heard` has the item ids in the transcript's order. `ward_side` (the job titles of the attending
+    officials) and `explainers` (who presented each item) are saved in the meeting's record.
 
     Raises StaleEdit, MemberNamed, ValidationError.
     """
@@ -59,7 +60,7 @@ def save_minutes(
     for row in Utterance.objects.filter(minutes=minutes, pk__in=[one.pk for one in removed]):
         remove_utterance(row, actor=actor)
     if added:
-        redraft_lines(minutes, actor)
+        redraft_lines(minutes, actor, heard=heard)
     return added
 
 

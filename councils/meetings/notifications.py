@@ -99,6 +99,13 @@ def notify_departments(
         tell(user, about(mailable(str(meeting)), words), reverse(page, args=[meeting.pk]))
 
 
+def notify_agenda_change(item: AgendaItem, actor: Actor) -> None:
+    """Notify the presenting departments that the item was added to or removed from the agenda of a coming meeting."""
+    if item.meeting.held_on >= timezone.localdate():
+        words = "が、次第から削除されました。" if item.is_removed else "が、次第に追加されました。"
+        _notify_presenters(item, mailable(words), actor)
+
+
 def notify_result(outcome: Outcome, actor: Actor) -> None:
     """Notify the presenting departments of an agenda item's result.
 

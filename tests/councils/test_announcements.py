@@ -180,6 +180,9 @@ def test_a_new_notice_says_what_changed(meeting):
     edit(meeting, place="西庁舎９階")
     assert convene_meeting(meeting, actor=SYSTEM).replacement.startswith("場所を変更しました。この通知は、")
     assert convene_meeting(meeting, actor=SYSTEM).replacement.startswith("この通知は、")
+    edit(meeting, place="本庁舎５階")
+    told(meeting, "追加の報告について")
+    assert convene_meeting(meeting, actor=SYSTEM).replacement.startswith("場所および議題を変更しました。この通知は、")
 
 
 def test_a_member_appointed_after_the_notice_is_a_task_until_it_is_issued_again(meeting, client):

@@ -1,9 +1,12 @@
 """Whoever has to answer a request of the secretariat gets a notice."""
 
+from datetime import timedelta
+
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
-from councils.agenda.services.agenda import add_block, add_item, give_number
+from councils.agenda.services.agenda import add_block, add_item, give_number, remove_agenda_item
 from councils.follow_ups.services import create_followup, edit_followup
 from councils.meetings.notifications import notify_secretariat
 from councils.meetings.services.outcomes import record_outcome, settle_items, undo_outcome
@@ -83,6 +86,19 @@ def test_whoever_presented_an_item_hears_its_result_and_an_undo_but_reads_a_clos
         "（非公開）の結果が取り消されました。",
     ]
     assert heard == [[approval, *reported], [approval], []]
+
+
+@pytest.mark.parametrize(("days_ago", "expected"), [(0, ["に追加されました。", "から削除されました。"]), (1, [])])
+def test_a_department_hears_that_its_item_is_on_or_off_the_agenda_unless_the_meeting_is_past(days_ago, expected):
+    department, secretary = section("収納課"), person(Role.SECRETARIAT)
+    clerk = person(Role.CLERK, department)
+    meeting = sitting(members=0, held_on=timezone.localdate() - timedelta(days_ago))
+    block = add_block(meeting, kind=BlockKind.REPORT, actor=SYSTEM)
+    notified()
+    item = add_item(block, title="処分について", departments=[department], actor=secretary)
+    remove_agenda_item(item, reason="延期のため", actor=secretary)
+    assert [notice.text.partition("次第")[2] for notice in Notice.objects.filter(user=clerk).order_by("pk")] == expected
+    assert "処分" not in mailed()
 
 
 def close(item):

@@ -28,6 +28,7 @@ from councils.agenda.titles import agenda_title
 from councils.announcements.services import withhold_closed_title
 from councils.letters.services.meeting_papers import sync_letter_paper
 from councils.meetings.locks import locked_meeting
+from councils.meetings.notifications import notify_agenda_change
 from councils.models import (
     AgendaBlock,
     AgendaItem,
@@ -118,7 +119,9 @@ def add_item(
     """
     meeting = locked_meeting(block.meeting, actor, "add_agenda_item")
     presenters = presenters or build_presenters(departments, outside_body, meeting.held_on)
-    return _add_item(block, actor, "add_agenda_item", presenters, subject=subject, **values)
+    item = _add_item(block, actor, "add_agenda_item", presenters, subject=subject, **values)
+    notify_agenda_change(item, actor)
+    return item
 
 
 @transaction.atomic
@@ -245,6 +248,8 @@ def remove_agenda_item(item: AgendaItem, *, actor: Actor, reason: str = "", is_d
     item.is_removed = True
     item.is_dropped = is_dropped
     item.save_as(actor, action="remove_agenda_item", reason=reason)
+    if not is_dropped:  # a cancellation has its own notification
+        notify_agenda_change(item, actor)
     if item.proposal_id and not any(standing(kind).filter(proposal=item.proposal_id).exists() for kind in ROUTES):
         proposal = Proposal.objects.get(pk=item.proposal_id)
         if proposal.status == Status.SCHEDULED:

@@ -9,6 +9,7 @@ from django.utils import timezone
 from django.utils.safestring import SafeString
 
 from councils.keeping import CONVOCATION
+from councils.meetings.convocation_changes import agenda_difference
 from councils.meetings.locks import locked_meeting
 from councils.meetings.sheets import CODE, notice_values
 from councils.models import Body, Convocation, Meeting, MeetingStatus
@@ -94,15 +95,16 @@ def _describe_move(meeting: Meeting) -> str:
     told = Convocation.objects.filter(meeting=meeting, told_day__isnull=False).first()
     if told is None:
         return ""
-    if meeting.is_written != (told.told_replies_due_on is not None):
-        return "開催方法を変更しました。"
     changes = {
         "日時": told.told_day != meeting.held_on or told.told_time not in (None, meeting.starts_at),
         "場所": told.told_place not in ("", meeting.place),
         "回答期限": told.told_replies_due_on != meeting.replies_due_on,
     }
-    names = "および".join(name for name, has_changed in changes.items() if has_changed)
-    return f"{names}を変更しました。" if names else ""
+    if meeting.is_written != (told.told_replies_due_on is not None):
+        changes = {"開催方法": True}
+    changes["議題"] = bool(agenda_difference(meeting))
+    names = "、".join(name for name, has_changed in changes.items() if has_changed)
+    return f"{'および'.join(names.rsplit('、', 1))}を変更しました。" if names else ""
 
 
 def _notice(meeting: Meeting, today: date, **fields: Any) -> Convocation:

@@ -110,4 +110,9 @@ class ConfirmationForm(StepForm):
 
 
 class IssueForm(StepForm):
+    due_on = date_field(
+        "条件・意見への回答の期限",
+        required=False,
+        help_text="条件や付帯意見に期日があるときに入力します。要対応事項の期限になります。",
+    )
     allow_missing = forms.BooleanField(label="外字・未対応文字を〓で印刷する", required=False)

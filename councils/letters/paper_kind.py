@@ -66,6 +66,9 @@ class CouncilLetters(PaperKind):
     def changes_since_issue(self, row: CouncilLetter) -> list[ChangedFact]:
         return [ChangedFact("議題、審議の結果または諮問番号")] if self.marks([row.pk]) else []
 
+    def needs_issue_page(self, row: CouncilLetter) -> bool:
+        return issuance.creates_followup(row)
+
     def may_change_date(self, row: CouncilLetter) -> bool:
         """Return whether the letter's date may be changed. It may not for an attached PDF, which has its own date."""
         return row.upload_id is None

@@ -198,6 +198,13 @@ class IssueLetterView(IssueMixin, LetterPreviewView):
     submit_label = "発出"
     success_message = "{object}を発出しました。"
 
+    def get_form(self, form_class: type[BaseForm] | None = None) -> BaseForm:
+        """Return the form, with the follow-up's deadline only if this step can create the follow-up."""
+        form: BaseForm = super().get_form(form_class)
+        if not (self.standing.may_issue and issuance.creates_followup(self.object)):
+            del form.fields["due_on"]
+        return form
+
     def asks_number(self) -> bool:
         """Return whether the issue form has a field for the document number.
 

@@ -174,6 +174,10 @@ class PaperKind:
         """Return the URL to which the button posts that updates the draft with the current facts."""
         return reverse(self.refresh_action, args=[dispatch.pk])
 
+    def needs_issue_page(self, row: Any) -> bool:
+        """Return whether the issue page has a question that a one-click issue would skip."""
+        return False
+
     def may_change_date(self, row: Any) -> bool:
         """Return whether this draft's date may be changed when it is issued."""
         return self.is_dated_at_issue

@@ -237,6 +237,24 @@ def test_an_opinion_quotes_the_question_and_hands_its_conditions_on(w):
     assert "条件を要対応事項に登録" not in page.response.text
 
 
+def test_the_day_of_a_condition_is_given_at_the_issue_and_a_target_day_is_never_shown_as_a_deadline(w):
+    def when():
+        (chip,) = html.fromstring(browser(w.clerk).get("/?source=follow_ups").text).find_class("due")
+        return chip.text_content().strip()
+
+    choose(Mode.NONE)
+    draft = letters.confirmed(letters.drafted(letters.decided(w.item)))
+    with rolled_back():
+        letters.issued(draft)
+        assert when().startswith("目安 ")
+    visitor = Visitor(w.secretary)
+    page = press(visitor, visitor.open(reverse("meeting_results", args=[w.meeting.pk])), "内容を確認して進む")
+    due = TODAY + timedelta(40)
+    press(visitor, page, "発出してPDFを作成", due_on=str(due))
+    assert w.item.follow_ups.get().due_on == due
+    assert when().endswith(f"{due.day}日まで")
+
+
 def test_the_conditions_of_a_long_past_meeting_are_noted_only_by_hand(w):
     item = letters.asked(sitting(members=0, term=w.term, held_on=TODAY - timedelta(100)), departments=[w.department])
     opinion = letters.issued(letters.drafted(letters.decided(item)))

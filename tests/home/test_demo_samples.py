@@ -206,7 +206,7 @@ def check_homes(today):
         client = Client()
         client.force_login(user)
         page = client.get(reverse("home"))
-        late = re.findall(r"([\d,]+)\s*日超過", strip_tags(page.text))
+        late = map("".join, re.findall(r"([\d,]+)\s*日超過|目安から([\d,]+)日", strip_tags(page.text)))
         assert (page.status_code, [days for days in late if int(days.replace(",", "")) > 60]) == (200, []), user
         drawn = html.fromstring(page.content).xpath("//*[contains(@class, 'inbox')]//li/p/a/text()")
         own = page.context["inbox"].own

@@ -37,9 +37,10 @@ def issue_council_letter(
     on: date,
     actor: Actor,
     allow_missing: bool = False,
+    due_on: date | None = None,
     particulars: IssueDetails = NO_ISSUE_DETAILS,
 ) -> CouncilLetter:
-    """Issue the council letter and store its final PDF.
+    """Issue the council letter and store its final PDF. `due_on` is the deadline of the follow-up that it creates.
 
     Raises DomainError, NotApproved, FileHeld, MissingGlyphs.
     """
@@ -59,7 +60,10 @@ def issue_council_letter(
         letter.store_as(actor, action=ACTION)
     if letter.is_opinion:
         _end_earlier_publications(letter, actor)
-        _create_condition_followup(letter, actor)
+    if creates_followup(letter):
+        values = values_from(letter)
+        values["due_on"] = due_on or values["due_on"]
+        create_followup(letter.item.meeting, item=letter.item, actor=actor, **values)
     propagate_letter_change(letter, "が発出されました。", on, actor)
     return letter
 
@@ -74,18 +78,17 @@ def _end_earlier_publications(opinion: CouncilLetter, actor: Actor) -> None:
         publication.store_as(actor, action=ACTION, withheld_reason="新しい答申書を発出したため")
 
 
-def _create_condition_followup(opinion: CouncilLetter, actor: Actor) -> None:
-    """Create a follow-up (要対応事項) from the opinion's conditions and supplementary opinion (付帯意見), if any.
+def creates_followup(letter: CouncilLetter) -> bool:
+    """Return whether issuing the letter makes a follow-up (要対応事項) of its conditions and its 付帯意見.
 
-    Does nothing if a proposal or an identical follow-up already tracks them, or if the result was entered as a
+    It does not if a proposal or an identical follow-up already tracks them, or if the result was entered as a
     historical record.
     """
-    item = opinion.item
-    if not item.outcome.expects_opinion or (item.proposal_id and not item.point):
-        return
-    values = values_from(opinion)
-    if values["task"] and not item.follow_ups.filter(task=values["task"]).exists():
-        create_followup(item.meeting, item=item, actor=actor, **values)
+    item = letter.item
+    if not letter.is_opinion or not item.outcome.expects_opinion or (item.proposal_id and not item.point):
+        return False
+    task = values_from(letter)["task"]
+    return bool(task) and not item.follow_ups.filter(task=task).exists()
 
 
 def require_ready(letter: CouncilLetter) -> None:

@@ -42,6 +42,8 @@ def present_step(context: template.Context, code: str, row: Model, primary: bool
         standing = ApprovalState.of(kind, row)
         issue_url = kind.issue_url(standing.dispatch)
         step = _draft_step(standing) if rules.may_on(request.user, kind.action, row) else ""
+        if step == "issue" and kind.needs_issue_page(row):
+            step = "review"
         if kind.blank_number_note and step in ("submit", "issue") and not standing.is_approved:
             values["form"] = _number_form(standing)
         return values | {

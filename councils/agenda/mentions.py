@@ -52,12 +52,7 @@ def register_mentions() -> None:
     mentions.NOTES.append(on_proposal)
     mentions.RECORD_MENTIONS.append(on_record)
     mentions.CLOSED_SESSIONS.append(was_closed_to)
-    register_closed(Proposal, _closed_proposals)
-
-
-def _closed_proposals() -> set[int]:
-    items = AgendaItem.objects.filter(proposal__isnull=False).exclude(is_public=True, meeting__is_public=True)
-    return set(items.values_list("proposal", flat=True))
+    register_closed(Proposal, confidentiality.closed_proposals)
 
 
 def was_closed_to(user: User, proposal: Proposal) -> bool:

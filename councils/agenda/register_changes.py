@@ -7,6 +7,7 @@ from django.db.models import Q
 from django.utils import timezone
 
 from councils.agenda.agenda import fullwidth
+from councils.minutes.confidentiality import closed_proposals
 from nerima_core.common.wareki import format_date
 from nerima_core.history.conflicts import Difference
 from nerima_core.organization.models import User
@@ -19,7 +20,7 @@ from registry.records.proposals import late_filings
 from registry.records.register.errata import excerpt
 from registry.records.register_changes.descriptions import describe
 from registry.records.register_changes.events import Change, Event
-from registry.records.register_changes.registers import FILES
+from registry.records.register_changes.registers import FILES, REGISTERS, RecordRegister, Register
 
 _LEFT_OUT = "（記載省略）"
 
@@ -27,16 +28,20 @@ _LEFT_OUT = "（記載省略）"
 def paper_text(changes: Sequence[Change], conditions: Sequence[str], user: User) -> str:
     """Return a table for each kind of change, in the markup of `printing.prose`.
 
-    A paper leaves the office, so it omits what the public register of files does not show, the values of
-    internal custom fields, and the words that a correction removed.
+    A paper leaves the office, so it omits what the public register of files does not show, the records of closed
+    sessions, the values of internal custom fields, and the words that a correction removed.
     """
     descriptions = describe(changes, user, is_outgoing=True)
     today = timezone.localdate()
     unnamed = _unpublished_files(changes, today)
     undescribed = unnamed | _files_with_version(~Q(withheld_parts=[]))
     internal = {field.label for field in defined_fields() if not field.is_public}
+    closed = _records_of_closed_sessions()
 
     def table_row(change: Change) -> str:
+        if (change.register, change.version.entry) in closed:
+            # The department is left out too, as it is from the public agenda.
+            return BAR.join([f"{_LEFT_OUT}（{change.register.label}）", format_date(change.day)])
         file = change.version.entry if change.register is FILES else None
         name = _LEFT_OUT if file in unnamed else change.version.name
         when = format_date(change.day) + (f"（{late_filings.MARK}）" if change.is_late else "")
@@ -54,6 +59,17 @@ def paper_text(changes: Sequence[Change], conditions: Sequence[str], user: User)
         lines.append(BAR.join(["名称（台帳）", "異動日、所管課および内容"]))
         lines += map(table_row, sorted(groups[event], key=lambda change: change.day))
     return "\n".join(lines)
+
+
+def _records_of_closed_sessions() -> set[tuple[Register, int]]:
+    """Return the register and key of each record of which any version was on the agenda of a closed session."""
+    proposals = closed_proposals()
+    return {
+        (register, entry)
+        for register in REGISTERS
+        if isinstance(register, RecordRegister)
+        for entry in register.rows.filter(proposal__in=proposals).values_list(register.identity, flat=True)
+    }
 
 
 def _unpublished_files(changes: Sequence[Change], day: date) -> set[int]:

@@ -40,6 +40,12 @@ def hidden_items(actor: Actor) -> QuerySet[AgendaItem]:
     return closed.exclude(pk__in=readable_items(actor).values("pk"))
 
 
+def closed_proposals() -> set[int]:
+    """Return the keys of the proposals that have an agenda item which is closed to the public."""
+    items = AgendaItem.objects.filter(proposal__isnull=False).exclude(is_public=True, meeting__is_public=True)
+    return set(items.values_list("proposal", flat=True))
+
+
 def with_closed_speech() -> QuerySet[Minutes]:
     closed_items = AgendaItem.objects.filter(is_public=False)
     return Minutes.objects.filter(Q(meeting__is_public=False) | Q(meeting__in=closed_items.values("meeting")))

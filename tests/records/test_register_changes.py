@@ -12,6 +12,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from councils.agenda.register_changes import paper_text
+from councils.agenda.services.agenda import put_on_agenda
 from councils.models import MeetingPaper
 from nerima_core.common.wareki import format_date
 from nerima_core.history.result_cache import ResultCache
@@ -282,6 +283,20 @@ def test_the_list_becomes_a_paper_that_keeps_its_text_and_leaves_out_what_is_wit
     assert "給付金" not in paper.text
     changed_file(registered_file(ward.tax, date(2021, 4, 1)), date(2022, 6, 1), scope="区民")
     assert MeetingPaper.objects.get(pk=paper.pk).text == paper.text
+
+
+def test_the_paper_names_no_record_of_a_closed_session_as_observers_read_it(ward):
+    meeting = meeting_of(TermFactory())
+    for name, department in {"公開の委託": ward.tax, "秘密の委託": DepartmentFactory(name="内偵課")}.items():
+        proposal = records.accepted(OUTSOURCING, department=department, subject=name, items=f"{name}の項目")
+        item = put_on_agenda(meeting, proposal, kind="consultation", actor=SYSTEM)
+        records.carry_on(proposal, Status.DECIDED)
+    item.store_as(SYSTEM, action="edit_agenda_item", is_public=False, closed_ground="事務に支障があるため")
+    officer = person(Role.OFFICE)
+    changes = changes_for(officer, Period(date(2021, 4, 1), date(2023, 3, 31)))
+    assert {"公開の委託", "秘密の委託"} <= {change.version.name for change in changes}
+    text = paper_text(changes, [], officer)
+    assert [words for words in ("公開の委託", "秘密", "内偵課") if words in text] == ["公開の委託"]
 
 
 def test_the_paper_leaves_out_words_that_a_later_correction_removed(ward):

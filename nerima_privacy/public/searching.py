@@ -22,7 +22,7 @@ from nerima_privacy.public.annual import issued_reports
 from nerima_privacy.public.councils import published_minutes
 from nerima_privacy.public.entries import Entry
 from nerima_privacy.public.models import SynonymList
-from nerima_privacy.public.registers import REGISTERS, Register, open_today
+from nerima_privacy.public.registers import Register, open_today
 from nerima_privacy.public.setting import Setting
 
 LONGEST = 100  # characters; what is typed beyond that is not asked for
@@ -55,13 +55,17 @@ class Hit:
 
 @dataclass(frozen=True)
 class Match:
-    """An incident, an opinion or a set of minutes that was found. They pile up, so only `shown` reads their texts."""
+    """Something that was found, before its texts are marked. There may be hundreds, so `shown` marks only a page.
+
+    `entry` is None for an incident, an opinion or a set of minutes, whose texts only `shown` reads.
+    """
 
     kind: str
     kind_label: str
     identity: int
     query: Query
     synonyms: tuple[str, ...]
+    entry: Entry | None = None
 
 
 @dataclass(frozen=True)
@@ -125,6 +129,7 @@ def shown(page: Sequence[Hit | Match], setting: Setting) -> list[Hit]:
     """Return one page of results with their texts of today."""
     matches = [hit for hit in page if isinstance(hit, Match)]
     hits = [hit for hit in page if isinstance(hit, Hit)]
+    hits += [_of_entry(match, match.entry) for match in matches if match.entry]
     hits += _incidents({match.identity: match for match in matches if match.kind == incidents.KIND}, setting)
     hits += _minutes({match.identity: match for match in matches if match.kind == MINUTES})
     hits += _opinions({match.identity: match for match in matches if match.kind == opinions.KIND})
@@ -197,18 +202,19 @@ def _reports(readings: list[Reading], setting: Setting) -> Iterator[Hit]:
             yield Hit(name, url, marking.marked(name, query), about, [], "reports", label, report.pk, official)
 
 
-def _entries(register: Register, wanted: list[int], readings: list[Reading], setting: Setting) -> Iterator[Hit]:
+def _entries(register: Register, wanted: list[int], readings: list[Reading], setting: Setting) -> Iterator[Match]:
     if not wanted:
         return
     listed = register.rows(setting, setting.today).annotate(found_key=F(register.identity))
     rows = list(listed.filter(found_key__in=wanted))
     for row, entry in zip(rows, register.entries(rows, setting), strict=True):
         if reading := _reading_in(key(*entry.values.values()), readings):
-            yield _of_entry(register, entry, row.found_key, *reading)
+            yield Match(register.code, register.label, row.found_key, *reading, entry)
 
 
-def _of_entry(register: Register, entry: Entry, identity: int, query: Query, official: tuple[str, ...]) -> Hit:
+def _of_entry(match: Match, entry: Entry) -> Hit:
     name = entry.ref.name
+    query = match.query
     lines = [Told(field.page_label or field.label, text) for field, text in entry.lines if text and field.key != "name"]
     lines += [Told(heading, text) for heading, text in entry.release_lines]
     return Hit(
@@ -217,17 +223,17 @@ def _of_entry(register: Register, entry: Entry, identity: int, query: Query, off
         title=marking.marked(name, query),
         where=f"{entry.organ}　{entry.section}",
         passages=marking.passages_of(lines, query, name),
-        kind=register.code,
-        kind_label=register.label,
-        identity=identity,
-        synonyms=official,
+        kind=match.kind,
+        kind_label=match.kind_label,
+        identity=match.identity,
+        synonyms=match.synonyms,
     )
 
 
 def _incidents(matches: dict[int, Match], setting: Setting) -> Iterator[Hit]:
     rows = list(incidents.rows(setting, setting.today).filter(pk__in=matches))
     for row, entry in zip(rows, incidents.entries(rows), strict=True):
-        hit = _of_entry(REGISTERS[incidents.KIND], entry, row.pk, matches[row.pk].query, matches[row.pk].synonyms)
+        hit = _of_entry(matches[row.pk], entry)
         # Its name is only its kind and month.
         summary = Passage("内容", [Piece(entry.values["content"], is_hit=False)])
         yield replace(hit, passages=hit.passages or [summary])

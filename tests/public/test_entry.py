@@ -106,7 +106,8 @@ def test_a_removal_or_a_correction_still_to_come_is_not_told(client, entry):
     _, shown, _ = page(client, "files", entry.file)
     assert shown.entry is not None
     assert "消除" not in [event.what for event in shown.events]
-    assert [str(entry.file.token) in hit.url for hit in find("教職員", read(timezone.localdate())).hits] == [True]
+    found = client.get(reverse("public_search"), {"q": "教職員"}).context["page"].rows
+    assert [str(entry.file.token) in hit.url for hit in found] == [True]
 
 
 def test_says_of_an_item_that_is_left_out_that_it_is_left_out(client, department):

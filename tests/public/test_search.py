@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
+from nerima_core.search import marking
 from registry.activities.services import abolish_activity, register_activity
 from registry.file_register.services.publishing import correct_file_entry, remove_file_entry
 from registry.file_register.services.steps import abolish_personal_file
@@ -152,6 +153,17 @@ def test_an_everyday_word_finds_the_official_one_and_the_results_are_by_kind(cli
     assert "<mark>特別区民税</mark>の賦課" in response.text
     listed = client.get(reverse("public_register", args=["files"]), {"q": "住民税"}).context["entries"]
     assert {entry.ref.name for entry in listed} == {"住民税の相談ファイル", "特別区民税ファイル"}
+
+
+def test_only_the_entries_on_the_page_are_marked(client, department, monkeypatch):
+    public_policy()
+    registered_activity(department, name="図書の貸出し")
+    published(registered_file(department, name="図書ファイル"))
+    marked, passages_of = [], marking.passages_of
+    monkeypatch.setattr(marking, "passages_of", lambda *given: marked.append(given[-1]) or passages_of(*given))
+    client.get(reverse("public_register", args=["files"]), {"q": "図書"})
+    client.get(reverse("public_search"), {"q": "図書", "kind": "activities"})
+    assert marked == ["図書の貸出し"]
 
 
 def test_the_office_edits_the_synonyms_and_each_bad_line_is_named(client, department):

@@ -9,6 +9,7 @@ from zipfile import ZipFile
 import pytest
 from django.apps import apps
 from django.db import connection
+from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
 
@@ -20,6 +21,7 @@ from nerima_core.organization.reorganizing import NewDepartment, reorganize
 from nerima_core.organization.staffing import stand_in
 from oversight.audits.change_search.operations import Operation
 from oversight.audits.models import IndexedChange
+from oversight.audits.trail import searching
 from oversight.audits.trail.indexing import complete
 from registry.records.proposals.services import drafting, steps
 from registry.records.sheets.kinds import LINKAGE
@@ -106,6 +108,24 @@ def test_changes_are_chosen_by_the_records_section_whoever_made_them(auditor):
         text = "".join(row["変更の内容"] for row in exported(auditor, section=section.pk))
         assert [words in text for words in ("項目甲", "目的甲", "指摘甲", "乙")] == [True, True, True, False]
     assert "記録の所管課：区民部 納税課" in auditor.get(LIST, {"section": renamed.pk}).text
+
+
+@pytest.mark.both_engines
+def test_a_search_by_section_reads_only_the_registers_in_which_it_has_rows_by_then():
+    section = DepartmentFactory()
+    registered_activity(section)
+
+    def search():
+        end_transaction()
+        complete()
+        with CaptureQueriesContext(connection) as queries:
+            registers = {row.register for row in searching.found({"section": section})}
+        return "audits.auditfinding" in registers, sum("historicalauditfinding" in query["sql"] for query in queries)
+
+    assert search() == (False, 1)  # the query that asks which registers have rows
+    assert search() == (False, 0)
+    found(section)
+    assert search() == (True, 2)
 
 
 def test_a_deputys_approval_says_so_wherever_it_is_shown(auditor):

@@ -5,15 +5,18 @@ Names cannot tell this, because two departments may each have an activity of the
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
-from functools import cache
-from itertools import batched
+from functools import cache, reduce
+from itertools import batched, compress
+from operator import or_
 from typing import Any, NamedTuple
 
-from django.db.models import Model, Q
+from django.contrib.contenttypes.models import ContentType
+from django.db.models import Exists, Model, Q
 
 from disclosures.models import DisclosureRequest, Referral
 from nerima_core.common import business_number
 from nerima_core.history.chain import tables
+from nerima_core.history.result_cache import ResultCache
 from nerima_core.organization.models import Department, User
 from oversight.audits.models import IndexedChange
 from registry.activities.models import Activity, ActivityVersion
@@ -31,6 +34,7 @@ _VERSIONS_OF: dict[type[Model], list[tuple[Any, str]]] = {
 # An incident or an assessment may name an activity, but is not one of its records.
 _REGISTER_APPS = ("registry", "records", "file_register")
 _KEYS_AT_ONCE = 500
+_FILTERS = ResultCache[Q](ignoring=[ContentType._meta.db_table], room=8)
 
 
 class _Route(NamedTuple):
@@ -63,7 +67,8 @@ def of_activity_number(word: str) -> Q | None:
     for model in _SHEETS:  # an imported sheet may print the number without being linked to the activity
         unlinked = model._base_manager.filter(activity=None, activity_number=number)
         found |= Q(register=model._meta.label_lower, record__in=unlinked.values("pk"))
-    return found
+    # As a subquery, these few changes are found by their records. SQLite would otherwise try all of an actor's.
+    return Q(pk__in=IndexedChange.objects.filter(found).values("pk"))
 
 
 def activity_numbers(rows: Sequence[IndexedChange]) -> dict[tuple[str, int], str]:
@@ -83,11 +88,24 @@ def activity_numbers(rows: Sequence[IndexedChange]) -> dict[tuple[str, int], str
 
 
 def _owned_by(owner: type[Model], keys: Collection[int]) -> Q:
-    found = Q(pk__in=[])
-    for register, routes in _routes(owner).items():
-        for history, key, lookup in routes:
-            found |= Q(register=register, record__in=history.objects.filter(**{f"{lookup}__in": keys}).values(key))
-    return found
+    return _FILTERS.get((owner, frozenset(keys)), lambda: _build_filter(owner, keys))
+
+
+def _build_filter(owner: type[Model], keys: Collection[int]) -> Q:
+    """Return a Q object for the indexed changes of the rows that belong, or once belonged, to these owners.
+
+    Most of the routes lead to no row. They are left out, because each query of a page would compile them again and try
+    them on every change.
+    """
+    routes = [
+        (register, history.objects.filter(**{f"{lookup}__in": keys}).values(key))
+        for register, own in _routes(owner).items()
+        for history, key, lookup in own
+    ]
+    probes = [Exists(records) for _, records in routes]
+    (answers,) = ContentType.objects.order_by().values_list(*probes)[:1]  # any table that has a row
+    found = [Q(register=register, record__in=records) for register, records in compress(routes, answers)]
+    return reduce(or_, found, Q(pk__in=[]))
 
 
 @cache

@@ -6,7 +6,7 @@ from functools import cache, reduce
 from operator import or_
 from typing import Any
 
-from django.db.models import DateTimeField, Exists, ExpressionWrapper, F, OuterRef, Q, Subquery
+from django.db.models import Case, DateTimeField, Exists, ExpressionWrapper, F, OuterRef, Q, Subquery, When
 from django.db.models.functions import TruncDate
 
 from disclosures.models import Copy
@@ -84,6 +84,8 @@ def _kinds_without_procedure() -> Mapping[str, Q]:
     in_force = Q(valid_from__isnull=False)
     overwritten = reduce(or_, (_history_matches(model, in_force & Q(history_type="~")) for model in _VERSIONS))
     written = reduce(or_, (_history_matches(model, in_force & ~_grants_abolition(model)) for model in _VERSIONS))
+    # Given the plain OR, SQLite would try the registers' changes of all years, instead of people's in the period.
+    written = Q(Case(When(written, then=True), default=False))
     is_known = Q(action__regex=_PROCEDURE) | Q(action__in=[IMPORT, *CORRECTIONS])
     return {
         "取込みによる上書き": Q(action=IMPORT) & overwritten,

@@ -6,7 +6,7 @@ from datetime import date, datetime
 from typing import Any
 
 from django.db.models import Count, F, Max, Min, QuerySet
-from django.db.models.functions import Coalesce, ExtractHour, TruncDate, TruncHour
+from django.db.models.functions import Coalesce, TruncHour
 
 from nerima_core.common.working_days import is_closed
 from nerima_core.organization.permissions import RULES
@@ -47,19 +47,18 @@ def changes_by_people(since: date, until: date) -> QuerySet[IndexedChange]:
 
 def out_of_hours(since: date, until: date, policy: WatchPolicy) -> list[Bout]:
     """夜間・休日の操作, a line for each person and day, the newest first."""
-    rows = changes_by_people(since, until).annotate(day=TruncDate("written_at"), hour=ExtractHour("written_at"))
     by_person: dict[tuple[date, int], list[dict[str, Any]]] = {}
-    for one in _grouped(rows, "day", "hour"):
-        if is_closed(one["day"]) or policy.is_night(one["hour"]):
-            by_person.setdefault((one["day"], one["actor"]), []).append(one)
+    for one in _by_hour(changes_by_people(since, until)):
+        day = one["hour"].date()
+        if is_closed(day) or policy.is_night(one["hour"].hour):
+            by_person.setdefault((day, one["actor"]), []).append(one)
     newest_first = sorted(by_person.items(), key=lambda item: item[0], reverse=True)
     return [_bout(groups, "休日" if is_closed(day) else "夜間") for (day, _), groups in newest_first[: SHOWN + 1]]
 
 
 def in_masses(since: date, until: date, policy: WatchPolicy) -> list[Bout]:
     """大量の変更: as many in one hour by the same action as the policy calls many."""
-    rows = changes_by_people(since, until).annotate(day=TruncDate("written_at"), hour=TruncHour("written_at"))
-    many = _grouped(rows, "day", "hour", "action_label").filter(count__gte=policy.mass_count)
+    many = _by_hour(changes_by_people(since, until), "action_label").filter(count__gte=policy.mass_count)
     return [_bout([one], one["action_label"]) for one in many.order_by("-hour", "actor")[: SHOWN + 1]]
 
 
@@ -90,8 +89,8 @@ def filed_late(since: date, until: date) -> QuerySet[Proposal]:
     return rows.select_related("department__parent").order_by("-form_date", "-pk")[: SHOWN + 1]
 
 
-def _grouped(rows: QuerySet[IndexedChange], *names: str) -> QuerySet[Any, dict[str, Any]]:
-    groups = rows.order_by().values("actor", "actor_name", "actor_department", *names)
+def _by_hour(rows: QuerySet[IndexedChange], *names: str) -> QuerySet[Any, dict[str, Any]]:
+    groups = rows.order_by().values("actor", "actor_name", "actor_department", *names, hour=TruncHour("written_at"))
     return groups.annotate(count=Count("pk"), first=Min("written_at"), last=Max("written_at"))
 
 
@@ -102,7 +101,7 @@ def _bout(groups: Iterable[dict[str, Any]], words: str) -> Bout:
         actor=one["actor"],
         actor_name=one["actor_name"],
         actor_department=one["actor_department"],
-        day=one["day"],
+        day=one["hour"].date(),
         first=min(group["first"] for group in groups),
         last=max(group["last"] for group in groups),
         count=sum(group["count"] for group in groups),

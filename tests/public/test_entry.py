@@ -224,6 +224,14 @@ def test_the_list_of_a_past_day_says_that_its_links_open_todays_entries(client, 
     assert "リンク先は現在の記載" not in client.get(url).text
 
 
+def test_a_search_on_a_past_day_does_not_deny_an_entry_that_has_ended_since(client, entry):
+    url, day = reverse("public_register", args=["files"]), LATER - timedelta(days=1)
+    text = client.get(url, {"as_of": day, "q": "宿舎"}).text
+    assert "現在、条件に該当する記載はありません" not in text
+    assert "廃止した記載は、キーワードを空欄にして" in text
+    assert "現在、条件に該当する記載はありません" in client.get(url, {"q": "宿舎"}).text
+
+
 def test_the_news_names_of_each_entry_only_the_items_that_changed_in_it(client, entry):
     other = registered_file(DepartmentFactory(), name="別のファイル", scope="児童")
     published(other)

@@ -19,11 +19,11 @@ from tests.disclosures.redaction.records import (
 )
 from tests.disclosures.redaction.test_findings import cover, found, hide, reject_all
 from tests.disclosures.steps import heard
-from tests.files.redaction_engine.pages import given, pdf
+from tests.files.redaction_engine.pages import given, needs_ocr, pdf
 from tests.organization.factories import person
 from tests.wards import shared
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, needs_ocr]
 WARNING = "「濵」は、文字認識で読み取れない文字です"
 
 

@@ -23,7 +23,7 @@ from tests.disclosures.redaction.records import (
     work,
 )
 from tests.disclosures.redaction.test_findings import found, hide, reject_all
-from tests.files.redaction_engine.pages import given
+from tests.files.redaction_engine.pages import given, needs_ocr
 from tests.organization.factories import person
 from tests.wards import shared
 
@@ -57,6 +57,7 @@ def with_names_black(document, office, *boxes):
     submitted(document, office)
 
 
+@needs_ocr
 def test_each_seal_is_suggested_and_a_copy_with_all_suggestions_has_no_finding(built):
     document, office = built
     assert len(seals(document)) == 5
@@ -65,6 +66,7 @@ def test_each_seal_is_suggested_and_a_copy_with_all_suggestions_has_no_finding(b
     assert found(document) == []
 
 
+@needs_ocr
 def test_a_name_whose_last_letter_a_seal_spoils_is_offered_unticked_and_marked_with_the_seal(built):
     document, office = built
     client = browser(office)
@@ -80,10 +82,12 @@ def test_a_name_whose_last_letter_a_seal_spoils_is_offered_unticked_and_marked_w
     assert 'id="near"' not in client.post(**search).text
 
 
+@needs_ocr
 def test_a_last_letter_that_was_missed_beside_a_seal_is_read_again(built):
     assert len(list(hits_in(built[0], "山本健一"))) == 2
 
 
+@needs_ocr
 def test_the_checker_sees_each_seal_and_blacks_all_out_at_once(built):
     document, office = built
     with_names_black(document, office)
@@ -100,6 +104,7 @@ def test_the_checker_sees_each_seal_and_blacks_all_out_at_once(built):
     assert {kind for kind, _ in found(document)} == {"near"}
 
 
+@needs_ocr
 def test_a_drawn_box_that_leaves_only_paper_of_a_seal_settles_it_and_the_others_stay_for_one_reason(built):
     document, office = built
     with_names_black(document, office, seals(document)[0].grown(-1.3))

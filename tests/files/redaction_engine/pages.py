@@ -6,6 +6,7 @@ from io import BytesIO
 from pathlib import Path
 
 import pikepdf
+import pytest
 from PIL import Image
 from weasyprint import HTML
 
@@ -13,8 +14,10 @@ from nerima_core.files.redaction_engine import word_search
 from nerima_core.files.redaction_engine.characters import Character, PageText
 from nerima_core.files.redaction_engine.geometry import Box, Size, turned
 from nerima_core.files.redaction_engine.layout import Layout
+from nerima_core.files.redaction_engine.page_reader import has_ocr
 
 WIDTH, HEIGHT = 300, 200  # points
+needs_ocr = pytest.mark.skipif(not has_ocr(), reason="ONNX Runtime has no build for this Python")
 
 
 @cache

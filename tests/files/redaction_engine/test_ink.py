@@ -14,7 +14,7 @@ from nerima_core.files.redaction_engine.geometry import Box, bounding_box
 from nerima_core.files.redaction_engine.layout import Layout
 from nerima_core.files.redaction_engine.page_reader import read_pages
 from nerima_core.files.redaction_engine.suggestions import KnownParties, SuggestionKind, suggest
-from tests.files.redaction_engine.pages import drawn, occurrences, pdf, read, saved
+from tests.files.redaction_engine.pages import drawn, needs_ocr, occurrences, pdf, read, saved
 
 SEAL = (
     '<div style="position: absolute; top: 40pt; left: 100pt; width: 26pt; height: 26pt; font-size: 10pt; '
@@ -117,6 +117,7 @@ def test_unread_ink_is_a_finding_beside_a_black_box_or_a_withheld_name(ink, blac
 
 @pytest.mark.sweep
 @pytest.mark.parametrize("is_found_again", [True, False])
+@needs_ocr
 def test_a_line_that_the_detector_misses_is_read_again_or_else_suggested_as_ink(is_found_again):
     content = pdf("<p>隣人の見本花子さん</p><p>電話は090-0123-4567です。</p>")
 
@@ -138,6 +139,7 @@ def test_a_line_that_the_detector_misses_is_read_again_or_else_suggested_as_ink(
 
 
 @pytest.mark.sweep
+@needs_ocr
 def test_a_seal_is_placed_rightly_on_a_page_that_lies_on_its_side():
     page = ImageChops.darker(drawn(pdf("<p>見本の確認書です。</p>")), drawn(pdf(SEAL.format("#d33", "50%"))))
     (text,) = read_pages(saved(page.rotate(90, expand=True), "JPEG", dpi=(200, 200)), [1], turns={1: 90})

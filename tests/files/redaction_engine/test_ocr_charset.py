@@ -7,7 +7,7 @@ import pytest
 from nerima_core.files.redaction.apart import apart
 from nerima_core.files.redaction_engine.characters import PageText, folded
 from nerima_core.files.redaction_engine.ocr_charset import readable_letters, unreadable_letters, variants
-from tests.files.redaction_engine.pages import occurrences, read
+from tests.files.redaction_engine.pages import needs_ocr, occurrences, read
 
 
 @pytest.mark.parametrize(
@@ -31,6 +31,7 @@ def test_folding_ends_in_one_step_and_keeps_different_japanese_letters_apart():
     assert folded("机機叶葉后後里裏谷穀干幹云雲") == "机機叶葉后後里裏谷穀干幹云雲"
 
 
+@needs_ocr
 def test_the_listed_alphabet_is_that_of_the_installed_model():
     def letters_of_model(_):
         import numpy as np

@@ -17,7 +17,7 @@ from nerima_core.files.redaction_engine import page_reader
 from nerima_core.files.redaction_engine.characters import PageText
 from nerima_core.files.redaction_engine.page_reader import read_pages
 from nerima_core.files.redaction_engine.suggestions import KnownParties, suggest
-from tests.files.redaction_engine.pages import changed, drawn, occurrences, pdf, read, saved, text_in
+from tests.files.redaction_engine.pages import changed, drawn, needs_ocr, occurrences, pdf, read, saved, text_in
 from tests.setup.ports import NO_NETWORK
 
 
@@ -108,6 +108,7 @@ def test_words_are_found_over_the_end_of_a_line_in_any_width_and_direction(turn)
 
 
 @pytest.mark.sweep
+@needs_ocr
 def test_the_ocr_reads_scans_in_every_position_and_beside_text():
     scan = drawn(pdf())
     (typed,) = read_pages(pdf(), [1])
@@ -124,6 +125,7 @@ def test_the_ocr_reads_scans_in_every_position_and_beside_text():
 
 
 @pytest.mark.sweep
+@needs_ocr
 def test_a_page_is_unread_for_a_scrawl_and_not_for_a_code_beside_its_text():
     dice = random.Random(1)
     code = Image.frombytes("L", (25, 25), bytes(dice.choices([0, 255], k=625))).resize((200, 200), 0)
@@ -140,6 +142,7 @@ def test_a_page_is_unread_for_a_scrawl_and_not_for_a_code_beside_its_text():
 
 
 @pytest.mark.sweep
+@needs_ocr
 def test_the_command_reads_a_scan_without_any_network_and_leaves_no_file(tmp_path):
     (tmp_path / "scan.jpg").write_bytes(saved(drawn(pdf()), "JPEG", dpi=(200, 200)))
     command = [*NO_NETWORK, sys.executable, "manage.py", "suggest_redactions", tmp_path / "scan.jpg"]

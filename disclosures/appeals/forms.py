@@ -51,6 +51,10 @@ _GRANTED = "granted"
 _RULINGS = [one for one in Ruling.choices if one[0] != Ruling.WITHDRAWN]
 _KEPT, _OPENED, _NARROWED = "kept", "opened", "narrowed"
 _VERDICTS = {_KEPT: "不開示のままとする", _OPENED: "開示する", _NARROWED: "一部を開示する"}
+_UNCONTESTED_HELP = (
+    "争われた部分を全て開示するときは、他の部分が不開示のままでも「認容」です。"
+    "争われていない部分は、「不開示のままとする」を選択します。"
+)
 
 
 class PersonForm(TwoColumnForm):
@@ -242,11 +246,13 @@ class VerdictsForm(TwoColumnForm):
         return {} if self.cleaned_data.get(self.parts_follow) in (Ruling.REJECTED, Ruling.INADMISSIBLE) else None
 
     def add_part_fields(self, appeal: Appeal, opened: part_rulings.Opened | None) -> None:
-        """Add fields for choosing whether to disclose each withheld part of a document that the appeal contests.
+        """Add fields for choosing whether to disclose each withheld part of the appealed decision.
 
         `opened` has the parts that were earlier chosen for disclosure; with None, nothing is preselected.
         """
         self.parts = {part_rulings.key_of(one): one for one in part_rulings.parts_at_issue(appeal)}
+        if self.parts:
+            self.fields[self.parts_follow].help_text = _UNCONTESTED_HELP
         order, self.optional_notes = list(self.fields), dict(self.optional_notes)
         for number, (key, part) in enumerate(self.parts.items()):
             words = (opened or {}).get(key)
@@ -447,7 +453,7 @@ class ReportAppealForm(VerdictsForm):
 
     reported_on = date_field("答申のあった日", initial=timezone.localdate)
     number = forms.CharField(label="答申番号", max_length=20, required=False)
-    conclusion = forms.ChoiceField(label="答申の結論", required=False, choices=[("", "選択してください"), *_RULINGS])
+    conclusion = forms.ChoiceField(label="答申の結論", choices=[("", "選択してください"), *_RULINGS])
     summary = textarea_field("答申の要旨", required=False, help_text="裁決書の理由の下書きになります。")
     pdf = forms.FileField(
         label="答申書（PDF）",
@@ -461,10 +467,6 @@ class ReportAppealForm(VerdictsForm):
     def __init__(self, *args: Any, appeal: Appeal, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.add_part_fields(appeal, part_rulings.disclosed_parts(appeal, part_rulings.REPORTED))
-        if self.parts:
-            cast(forms.ChoiceField, self.fields["conclusion"]).choices = [("", "部分ごとの判断のとおり"), *_RULINGS]
-        else:
-            self.fields["conclusion"].required = True
 
     def clean_pdf(self) -> bytes:
         """Return the uploaded PDF's validated content, or b"" without an upload, which keeps the stored file."""

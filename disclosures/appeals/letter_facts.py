@@ -31,7 +31,6 @@ _DISMISSALS: dict[str, str] = {
     Ruling.REJECTED: "本件審査請求を棄却する。",
     Ruling.INADMISSIBLE: "本件審査請求を却下する。",
 }
-_CHANGES: dict[str, str] = {Ruling.UPHELD: "裁決により、この決定は取り消されました。"}
 
 
 def facts_of(letter: Letter, appeal: Appeal, person: Mapping[str, str]) -> dict[str, str]:
@@ -60,8 +59,17 @@ def facts_of(letter: Letter, appeal: Appeal, person: Mapping[str, str]) -> dict[
         "inaction_plan": "" if appeal.outcome_id else f"時期　{TO_FILL}\n内容　{TO_FILL}\n理由　{TO_FILL}",
         "defence": _quoted_defence(letter) if letter.kind == LetterKind.CONSULTATION else "",
         "appeal_end": why_ended(appeal) if appeal.ruled_on else "",
-        "change": _CHANGES.get(appeal.ruling, ""),
+        "change": _change(appeal),
     }
+
+
+def _change(appeal: Appeal) -> str:
+    """Return a sentence that says how much of the decision an upheld appeal revoked; "" after any other ruling."""
+    if appeal.ruling != Ruling.UPHELD:
+        return ""
+    if _parts_in_main_text(appeal):
+        return "裁決により、この決定の一部が取り消されました。"
+    return "裁決により、この決定は取り消されました。"
 
 
 def main_text(appeal: Appeal, appealed: str) -> str:

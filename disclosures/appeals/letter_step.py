@@ -14,7 +14,8 @@ from disclosures.case_page.letter_step import LetterStep
 from disclosures.letters.services import drafts, encrypted_texts, issuance
 from disclosures.letters.services.bundled_drafts import draft_companions
 from disclosures.letters.validation import why_barred, why_outdated
-from disclosures.models import Letter, LetterKind
+from disclosures.models import Letter, LetterKind, OutcomeKind
+from disclosures.redaction.leak_check import has_originals
 from nerima_core.dispatches.case_page import CHANGE
 from nerima_core.dispatches.models import Mode
 from nerima_core.dispatches.steps import SUBMIT
@@ -60,7 +61,22 @@ class AppealLetterStep(LetterStep):
             return context
         bundle = approval_bundles.bundle_of(letter)
         next_kind = bundle[-1].kind if letter != bundle[-1] else _missing_companion(letter)
-        return context | {"bundle_size": len(bundle), "next_kind": next_kind and LetterKind(next_kind).label}
+        return context | {
+            "bundle_size": len(bundle),
+            "next_kind": next_kind and LetterKind(next_kind).label,
+            "omits_pages": next_kind == LetterKind.DECISION and _would_cite_pages(letter),
+        }
+
+
+def _would_cite_pages(ruling: Letter) -> bool:
+    """Return whether the new decision's notice would cite pages if it were drafted after the ruling and the new copy.
+
+    The first copy's pages cannot be cited instead: a part that the ruling discloses may have covered another one.
+    """
+    if ruling.appeal is None or not has_originals(ruling.case):
+        return False
+    implied = implied_decision(ruling.appeal)
+    return (ruling.appeal.new_kind or (implied and implied[0])) == OutcomeKind.PARTIAL
 
 
 def _missing_companion(lead: Letter) -> str:

@@ -14,7 +14,6 @@ from disclosures.appeals.current_decision import (
     narrowed,
     parts_before,
 )
-from disclosures.appeals.rules import UPHOLDING
 from disclosures.models import Appeal, Outcome, OutcomeKind, Ruling
 
 # Maps a part's `key_of` to the portion that is disclosed, or to "" for all of it. A part that stays withheld has no
@@ -36,7 +35,7 @@ def name_of(part: DecryptedPart) -> str:
 
 
 def parts_at_issue(appeal: Appeal) -> list[DecryptedPart]:
-    """Return the withheld parts that the requester's appeal contests; [] for a third party's appeal.
+    """Return every withheld part of the appealed decision, contested or not; [] for a third party's appeal.
 
     For a full refusal (不開示) these are whole documents, whichever parts its reasons mention.
     """
@@ -83,7 +82,7 @@ def disclosed_part_names(appeal: Appeal, column: str) -> list[str]:
 
 
 def parts_still_withheld(appeal: Appeal, opened: Opened) -> list[DecryptedPart]:
-    """Return the contested parts of documents that stay withheld after an appeal, on their previous grounds.
+    """Return the parts of documents that stay withheld after an appeal, on their previous grounds.
 
     `opened` maps the key of each part to be disclosed to the portion that is disclosed, or to "" for all of it.
     """
@@ -94,19 +93,22 @@ def parts_still_withheld(appeal: Appeal, opened: Opened) -> list[DecryptedPart]:
     ]
 
 
-def conclusion_of(appeal: Appeal, opened: Opened | None, chosen: str, field: str) -> str:
-    """Return an appeal's `chosen` conclusion or, if it is empty, the one implied by the parts to disclose, `opened`.
+def check_conclusion(appeal: Appeal, opened: Opened | None, chosen: str, field: str) -> None:
+    """Raise ValidationError for `field` if the `chosen` conclusion contradicts the parts to disclose, `opened`.
 
-    Raises ValidationError for `field` if the two disagree. Upholding (認容) fits any `opened`: an appeal may contest
-    only some withheld parts, and a decision may be revoked on procedural grounds.
+    The parts never determine the conclusion. Upholding (認容) fits any `opened`: an appeal may contest only some
+    withheld parts, and a decision may be revoked on procedural grounds.
     """
     if opened is None:
-        return chosen
+        return
     if not opened.keys() <= set(map(key_of, parts_at_issue(appeal))):
         raise ValidationError("開示しない部分が変更されています。ページを開き直して、入力してください。")
-    is_left = bool(parts_still_withheld(appeal, opened))
-    implied = Ruling.REJECTED if not opened else Ruling.PARTLY_UPHELD if is_left else Ruling.UPHELD
-    if chosen and chosen not in (implied, Ruling.UPHELD) and (opened or chosen in UPHOLDING):
-        message = f"部分ごとの判断では「{implied.label}」となります。結論か、部分ごとの判断を修正してください。"
+    if chosen == Ruling.PARTLY_UPHELD:
+        fits = bool(opened and parts_still_withheld(appeal, opened))
+    else:
+        fits = not opened or chosen not in (Ruling.REJECTED, Ruling.INADMISSIBLE)
+    if not fits:
+        message = (
+            f"「{Ruling(chosen).label}」は、部分ごとの判断と合いません。結論か、部分ごとの判断を修正してください。"
+        )
         raise ValidationError({field: message})
-    return chosen or implied

@@ -4,7 +4,6 @@ from collections.abc import Iterator, Mapping
 from datetime import date
 from operator import itemgetter
 
-from disclosures.appeals import part_rulings
 from disclosures.appeals.current_decision import changes_by, result_label_for
 from disclosures.appeals.rules import as_ruled, overturns, parties_of
 from disclosures.cases import prefetches
@@ -103,7 +102,7 @@ def _later_decisions(appeal: Appeal, names_parts: bool) -> Iterator[str]:
 
 
 def _upheld_decision(appeal: Appeal) -> str:
-    """Return a phrase for what the ruling leaves in force of the decision, or "" if nothing.
+    """Return a phrase for what the ruling leaves in force of the contested parts, or "" if nothing.
 
     It is also "" for an inadmissible appeal. It is used in the advice on suing under 行政事件訴訟法第14条第3項.
     """
@@ -111,8 +110,7 @@ def _upheld_decision(appeal: Appeal) -> str:
         return ""
     if appeal.ruling == Ruling.REJECTED:
         return "審査請求に係る決定"
-    opened = part_rulings.disclosed_parts(appeal, part_rulings.RULED)
-    if appeal.ruling != Ruling.PARTLY_UPHELD and not (opened and part_rulings.parts_still_withheld(appeal, opened)):
+    if appeal.ruling != Ruling.PARTLY_UPHELD:  # parts that stay withheld after a full win were not contested
         return ""
     if appeal.case.kind == RequestKind.DISCLOSURE and not appeal.is_by_third_party:
         return "審査請求に係る決定のうち不開示のままとなる部分"

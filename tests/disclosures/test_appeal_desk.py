@@ -32,6 +32,7 @@ from nerima_privacy.home.inbox import inbox_of
 from tests.disclosures.factories import received, reference
 from tests.disclosures.letters import drafted, edited, issued, text, ward
 from tests.disclosures.pages import desk_form
+from tests.disclosures.redaction.records import with_original
 from tests.disclosures.standing import again
 from tests.disclosures.steps import ON, documented, executed, name_withheld, notified
 from tests.dispatches import desk as papers
@@ -114,7 +115,8 @@ def consult(w, day=ON):
 def report(w):
     consult(w)
     opened = {part_rulings.key_of(part_rulings.parts_at_issue(appeal_of(w))[1]): ""}
-    course.report_appeal(w.appeal, reported_on=ON, summary="所見は事実である。", opened=opened, **BY)
+    advice = {"conclusion": Ruling.PARTLY_UPHELD, "summary": "所見は事実である。", "opened": opened}
+    course.report_appeal(w.appeal, reported_on=ON, **advice, **BY)
     tell(w, ON, "conclusion_told_on")
     return opened
 
@@ -167,7 +169,8 @@ def test_a_partly_allowed_appeal_recites_its_hearing_and_has_two_joint_approvals
     send(LetterKind.CONSULTATION, LetterKind.CONSULTATION_TOLD)
     assert text(letter_of(w, LetterKind.CONSULTATION_TOLD), "consulted_on") == format_date(TODAY)
     form = w.clerk.get(reverse("report_appeal", args=[w.case.pk, w.appeal.pk]))
-    post(form, number="答申第12号", part_0="kept", part_1="opened", summary="所見は事実である。")
+    advice = {"conclusion": "partly_upheld", "part_0": "kept", "part_1": "opened"}
+    post(form, number="答申第12号", summary="所見は事実である。", **advice)
     tell(w, TODAY, "conclusion_told_on")
     post(desk(w), ruling="as_advised")
     submit_two(LetterKind.RULING, "第4号", "第5号")
@@ -281,6 +284,13 @@ def test_a_joint_request_is_returned_withdrawn_or_voided_as_a_whole(w):
     page = desk(w, w.head)
     papers.submitted(edited(decision, number="第10号"), w.people)
     assert (post(page).status_code, appeal_of(w).ruled_on) == (409, None)
+
+
+def test_a_ruling_says_that_a_jointly_approved_notice_cites_no_pages_if_there_is_an_original(w):
+    rule_with_letter(w.appeal, ruled_on=None, ruling=Ruling.PARTLY_UPHELD, reason="理由", opened=report(w), **BY)
+    assert "ページを記載しません" not in desk(w).text
+    with_original(again(w.case).documents.get(), w.people.clerk)
+    assert "ページを記載しません" in desk(w).text
 
 
 def test_a_return_after_the_joint_approval_keeps_both_drafts_and_the_decision_follows_a_changed_ruling(w):

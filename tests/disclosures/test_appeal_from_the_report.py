@@ -7,12 +7,13 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from disclosures.appeals import part_rulings
+from disclosures.appeals import letter_facts, part_rulings
 from disclosures.appeals.current_decision import parts_after
 from disclosures.appeals.procedure_warnings import pending_hearing_matters
 from disclosures.appeals.services import course
 from disclosures.appeals.services.parties import notify_party
 from disclosures.appeals.services.reversals import remove_appeal, undo_appeal_ruling
+from disclosures.appeals.statistics import results_after_appeal
 from disclosures.cases.open_points import refusals
 from disclosures.cases.services.closing import NotFinished, close_request
 from disclosures.cases.steps import steps_of
@@ -83,7 +84,7 @@ def post(w, route, appeal, **typed):
 def advised(w, **typed):
     appeal = consulted(w.outcome)
     given = {"reported_on": REPORTED, "summary": "所見は事実の記録である。", "part_1": "opened"}
-    given |= {"part_0": "kept", "part_2": "kept"} | typed
+    given |= {"conclusion": "partly_upheld", "part_0": "kept", "part_2": "kept"} | typed
     assert post(w, "report_appeal", appeal, **given).status_code == 303
     return appeal
 
@@ -142,6 +143,29 @@ def test_a_ruling_is_a_draft_until_the_approval_of_its_paper_and_takes_that_day(
     assert text(notice, "newly_shown") == "・相談票：所見の欄\n・相談票：担当者の連絡先のうち、所属の名称"
 
 
+@pytest.mark.parametrize("verdicts", [("kept", "opened", "kept"), ("kept",) * 3, ("opened",) * 3])
+def test_the_conclusion_of_a_report_is_never_derived_from_its_parts(w, verdicts):
+    appeal = consulted(w.outcome)
+    parts = {f"part_{number}": verdict for number, verdict in enumerate(verdicts)}
+    response = post(w, "report_appeal", appeal, reported_on=REPORTED, **parts)
+    assert (response.status_code, now(appeal).reported_on) == (422, None)
+    assert list(response.context["form"].errors) == ["conclusion"]
+
+
+def test_an_appeal_that_wins_the_only_part_it_contests_is_upheld_and_the_other_parts_stay_withheld(w):
+    appeal, letter = draft(w, conclusion="upheld")
+    papers.approved(letter, w.people, APPROVED)
+    letter.refresh_from_db()
+    first, *rest = text(letter, "ruling").splitlines()
+    assert (first.endswith("つぎの情報を開示しないとした部分を取り消す。"), rest) == (True, ["・相談票の「所見の欄」"])
+    assert "「認容」が相当である" in text(letter, "outline")
+    assert "第14条第3項" not in text(letter, "appeal")
+    assert "一部認容" not in tab(w.office, w.case, "course")
+    assert [one.part for one in parts_after(now(appeal))] == [PARTS[0], PARTS[2]]
+    assert results_after_appeal(2024) == [("部分開示", "認容", "未決定", 1)]  # the new decision is still a draft
+    assert letter_facts.facts_of(letter, now(appeal), {})["change"] == "裁決により、この決定の一部が取り消されました。"
+
+
 def test_a_ruling_takes_the_day_of_an_approval_on_paper_but_none_before_the_report(w):
     appeal, letter = draft(w)
     papers.choose(Mode.RECORDED)
@@ -171,7 +195,7 @@ def test_a_return_after_the_approval_makes_the_ruling_a_draft_again_and_its_pape
     [
         ({"part_0": "opened"}, "答申の部分ごとの判断と異なる理由"),
         ({"ruling": "rejected", "part_1": "kept"}, "答申の結論（一部認容）と異なる理由"),
-        ({"ruling": "rejected", "departure_reason": "理由"}, "部分ごとの判断では「一部認容」"),
+        ({"ruling": "rejected", "departure_reason": "理由"}, "「棄却」は、部分ごとの判断と合いません"),
         ({"part_0": "narrowed"}, "開示する箇所を入力"),
         ({"opens_0": "姓"}, "箇所を入力したときは"),
     ],
@@ -186,7 +210,7 @@ def test_the_main_text_names_every_opened_part_and_a_changed_report_ends_the_dra
     appeal, letter = draft(w)
     letter = edited(letter, ruling="本件審査請求の一部を認容する。")
     assert [gap.label for gap in validation_errors(letter, encrypted_texts.decrypt_letter(letter))] == ["主文"]
-    assert post(w, "report_appeal", appeal, part_1="kept", conclusion="").status_code == 303
+    assert post(w, "report_appeal", appeal, part_1="kept", conclusion="rejected").status_code == 303
     assert (now(appeal).draft_ruling, now(appeal).report_conclusion) == ("", Ruling.REJECTED)
     assert (w.case.letters.get().status, next_step(w.case)) == ("dropped", "裁決")
 
@@ -195,7 +219,7 @@ def test_of_a_refusal_a_document_that_the_ruling_does_not_open_stays_withheld_as
     case = documented(received(), *(Found(title, 1, [name_withheld()]) for title in ("相談票", "調査票")))
     appeal = consulted(notified(case, kind=OutcomeKind.REFUSED, reason="理由"))
     opened = {part_rulings.key_of(part_rulings.parts_at_issue(appeal)[0]): ""}
-    course.report_appeal(appeal, reported_on=REPORTED, opened=opened, **BY)
+    course.report_appeal(appeal, reported_on=REPORTED, conclusion=Ruling.PARTLY_UPHELD, opened=opened, **BY)
     rule_with_letter(appeal, ruled_on=APPROVED, ruling=Ruling.PARTLY_UPHELD, opened=opened, **BY)
     assert list(map(part_rulings.name_of, parts_after(now(appeal)))) == ["調査票の「全部」"]
 
@@ -249,7 +273,7 @@ def test_a_step_whose_purpose_has_gone_is_not_the_next_one(w):
 
 
 def test_a_ruling_that_came_back_leaves_again_as_it_was_issued_under_a_new_cover(w, tmp_path):
-    appeal = advised(w, part_1="kept")
+    appeal = advised(w, conclusion="rejected", part_1="kept")
     course.rule_appeal(appeal, ruled_on=ENTERED, ruling=Ruling.REJECTED, reason="答申のとおり。", **BY)
     letter = issued(drafted(again(w.case), LetterKind.RULING, ENTERED))
     words, case = encrypted_texts.decrypt_letter(letter), again(w.case)

@@ -71,7 +71,14 @@ def test_no_view_of_the_desk_takes_more_than_46_queries():
     send()
     press(desk.clerk, expected_event())
     send_two()
-    press(desk.clerk, expected_event(), part_0="kept", part_1="opened", summary="一部を開示すべきである。")
+    press(
+        desk.clerk,
+        expected_event(),
+        conclusion="partly_upheld",
+        part_0="kept",
+        part_1="opened",
+        summary="一部を開示すべきである。",
+    )
     send()
     press(desk.clerk, ruling="as_advised")
     send_two()

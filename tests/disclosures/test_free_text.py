@@ -274,7 +274,7 @@ WALKS = [
     (at.stayed, "lift_stay case appeal"),
     (at.extended, "extend_again case"),
     (ASKED, "settle_request_correction case row"),
-    (CONSULTED, "report_appeal case appeal", {"part_0": "narrowed", "conclusion": ""}),
+    (CONSULTED, "report_appeal case appeal", {"part_0": "narrowed", "conclusion": Ruling.PARTLY_UPHELD}),
     (at.advised, "rule_appeal case appeal", {"ruling": Ruling.UPHELD, "part_0": "narrowed"}),
     (RULED, "undo_appeal_ruling case appeal"),
     (RULED, "redecide_appeal case appeal", {"kind": OutcomeKind.PARTIAL}),

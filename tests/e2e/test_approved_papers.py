@@ -152,6 +152,7 @@ def test_a_parents_request_to_two_organs_goes_through_a_partly_won_appeal_to_the
     office.press()
     letters_until("審査会の答申を待っています")
     walk.next("答申が届いた")
+    field(page, "答申の結論").select_option(label="一部認容")
     page.get_by_label("一部を開示する", exact=True).first.check()
     page.locator("[name=opens_0]").fill("相談員の氏名")
     field(page, "答申の要旨").fill("職務の遂行に係る情報は、不開示情報に当たらない。")

@@ -130,6 +130,7 @@ def test_a_partly_allowed_appeal_takes_54_screens_and_names_the_opened_part_once
     picture(office, "2-wait")
     clerk.next("答申が届いた")
     field(office, "答申番号").fill("答申第12号")
+    field(office, "答申の結論").select_option(label="一部認容")
     office.get_by_role("group", name=OPENED).get_by_label("開示する", exact=True).check()
     office.get_by_role("group", name=KEPT).get_by_label("不開示のままとする").check()
     field(office, "答申の要旨").fill(SUMMARY)

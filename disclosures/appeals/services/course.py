@@ -166,7 +166,7 @@ def report_appeal(
     if row.consulted_on is None:
         raise DomainError("諮問した日が未登録です。先に諮問を登録してください。")
     require_day(row.case, "答申のあった日", reported_on, on)
-    conclusion = part_rulings.conclusion_of(row, opened, conclusion, "conclusion")
+    part_rulings.check_conclusion(row, opened, conclusion, "conclusion")
     values: dict[str, object] = {"reported_on": reported_on, "report_number": number, "report_conclusion": conclusion}
     texts = {"report_summary": summary, part_rulings.REPORTED: part_rulings.as_text(opened)}
     if (conclusion, opened) != (row.report_conclusion, part_rulings.disclosed_parts(row, part_rulings.REPORTED)):
@@ -203,7 +203,7 @@ def rule_appeal(
     if ruled_on is None and first_served(row) is None:
         raise ValidationError({"ruled_on": "裁決書を送付する相手がいないため、裁決した日を入力してください。"})
     _check_finding(row, ruling, finding)
-    part_rulings.conclusion_of(row, opened, ruling, "ruling")
+    part_rulings.check_conclusion(row, opened, ruling, "ruling")
     if not departure_reason.strip() and (advised := _departure(row, ruling, opened)):
         message = f"答申の{advised}と異なる理由を入力してください（行政不服審査法第50条第1項）。"
         raise ValidationError({"departure_reason": message})

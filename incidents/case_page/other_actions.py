@@ -23,6 +23,9 @@ OTHER_ACTIONS = (
         "edit_incident", "回収できた、削除を確認した、二次被害があった", "回収と二次被害の編集", query="#id_recovery"
     ),
     OtherAction("edit_incident", "人数、項目または原因が変わった", "事故の編集"),
+    # Departments may edit an incident too, but only the office has this field.
+    OtherAction("edit_incident", "同じ実施機関の他の課も関係していた", "所管の追加",
+         lambda page: "report_related_incident" in page["may"], "#id_departments"),
     OtherAction(
         "report_related_incident", "他の実施機関（教育委員会など）の情報も含まれていた", "他の実施機関の事故の登録"
     ),

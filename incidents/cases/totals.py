@@ -13,6 +13,7 @@ TOTAL_WORD = r"(?:総?合計|[総累]計|(?<![会設時家統推生集主温小]
 _TOTAL = re.compile(rf"[の=→【〔<\[]?(?:{TOTAL_WORD}|全)(?:人数|件数)?[では:=(】〕>\]]*")
 _NAMED_TOTAL = re.compile(rf".*(?:{TOTAL_WORD}|小計)[では:=(]*")
 _PART_OF_PREVIOUS = "うち"
+OVERLAP = "うち重複"
 _HINT_OF_TOTAL = re.compile("[総全計合]|対象|該当|被害|以上|トータル")
 _OVERLAPPING = re.compile("実人?[数員]|(?:その)?(?:うち.*|内)")
 
@@ -30,6 +31,24 @@ def is_named_total(figure: Figure) -> bool:
 def is_sum(whole: Figure, parts: Sequence[Figure]) -> bool:
     """Return whether two or more `parts` add up to exactly `whole`."""
     return len(parts) > 1 and whole.value == sum(part.value or 0 for part in parts)
+
+
+def is_subgroup(figure: Figure) -> bool:
+    """Return whether the figure is labelled "of which" (うち), and so must not be added to the other parts."""
+    return figure.of_what.startswith(_PART_OF_PREVIOUS)
+
+
+def excessive_sum(whole: Figure, parts: Sequence[Figure]) -> int | None:
+    """Return the least sum of `parts` if it exceeds `whole` by more than a stated overlap explains, else None.
+
+    A part labelled `OVERLAP` counts the persons in several groups; each of them may be in all the groups.
+    """
+    if whole.certainty not in (Certainty.EXACT, Certainty.AT_MOST):
+        return None
+    groups = [part for part in parts if not is_subgroup(part)]
+    least = sum(part.value or 0 for part in groups if part.certainty in (Certainty.EXACT, Certainty.AT_LEAST))
+    overlap = sum(part.value or least for part in parts if part.of_what.startswith(OVERLAP))  # may be unknown
+    return least if least - overlap * max(len(groups) - 1, 0) > (whole.value or 0) else None
 
 
 def resolve_totals(figures: Sequence[Figure]) -> Read[list[Figure]]:
@@ -139,13 +158,8 @@ def _find_total(figures: list[Figure], places: list[int]) -> int | None:
 
 
 def _require_within(whole: Figure, parts: list[Figure]) -> None:
-    """Raise ValueError if the parts that are exact or "at least" add up to more than an exact total.
-
-    A part labelled "of which" (うち) is not added.
-    """
-    added = [part for part in parts if not part.of_what.startswith(_PART_OF_PREVIOUS)]
-    least = sum(part.value or 0 for part in added if part.certainty in (Certainty.EXACT, Certainty.AT_LEAST))
-    if whole.certainty == Certainty.EXACT and least > (whole.value or 0):
+    """Raise ValueError if the parts add up to more than an exact total."""
+    if whole.certainty == Certainty.EXACT and excessive_sum(whole, parts):
         raise _contradiction([whole, *parts])
 
 

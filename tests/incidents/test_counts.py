@@ -79,6 +79,8 @@ def printed(incident, kind, law=""):
         (exactly("30") | row(1, "breakdown", "3年1組（最大の組）", "20"), "30名分（3年1組（最大の組）20名分）"),
         (row(1, "breakdown", "児童", "30") | row(2, "breakdown", "保護者", "", "", "unknown"),
          "30名分以上（児童30名分、保護者人数不明）"),
+        (exactly("660") | GROUPS | row(3, "breakdown", "うち重複", "8"),
+         "660名分（対象者650名分、送付先に指定された方18名分、うち重複8名分）"),
         (exactly("5") | row(1, "gross", "", "12", "人"), "5名分、延べ12名分"),
     ],
 )  # fmt: skip
@@ -106,6 +108,11 @@ def test_what_is_entered_prints_as_typed_and_survives_the_next_edit(typed, store
         (row(1, "other", "", "3"), "count_1_unit", "例：件"),
         (row(1, "other", "", "3", "名"), "count_1_unit", "「人数の内訳」"),
         (exactly("18") | GROUPS, "count_1_value", "超えています"),
+        (exactly("660") | GROUPS, "persons", "内訳の合計（668名分）"),
+        ({"persons": "660", "persons_certainty": "at_most"} | GROUPS, "persons", "「うち重複」"),
+        (exactly("660") | GROUPS | row(3, "breakdown", "うち重複", "7"), "persons", "内訳の合計（668名分）"),
+        (exactly("660") | GROUPS | row(3, "breakdown", "うち児童", "8"), "persons", "内訳の合計（668名分）"),
+        (GROUPS | row(3, "breakdown", "うち重複", "8"), "persons", "対象の人数を入力"),
     ],
 )
 def test_a_count_that_cannot_be_meant_is_refused_at_its_field(typed, field, message):

@@ -56,6 +56,13 @@ def test_the_parts_of_a_total_of_persons_are_its_breakdown():
 
 
 @pytest.mark.parametrize(
+    "text", ["児童30名、会員25名、うち重複5名、計50名", "50名分（児童30名分、会員25名分、うち重複5名分）"]
+)
+def test_parts_may_exceed_their_total_by_a_stated_overlap(text):
+    assert figures.listed(figures.parse(text)) == "50名分（児童30名分、会員25名分、うち重複5名分）"
+
+
+@pytest.mark.parametrize(
     ("cells", "stored", "unused"),
     [
         ({"件数": "郵送3件、窓口2件、計5件"}, "5件", "郵送3件、窓口2件"),

@@ -94,6 +94,7 @@ class ReportIncidentForm(FirstContactForm, IncidentForm, ConditionalForm):
         self.add_count_fields()
         if may_accept:
             self.fields["accept"] = forms.BooleanField(label="報告と同時に受け付ける", required=False, initial=True)
+            self.fields["department"].help_text = "同じ実施機関の他の課は、報告の後に「所管の追加」で加えます。"
         self.only_department: Department | None = None
         self._offer_departments(actor)
         self.order_fields(self.field_order)  # the contract is added after the declared fields

@@ -12,7 +12,7 @@ from django import forms
 from django.db import models
 from django.forms.boundfield import BoundField
 
-from incidents.cases import figures
+from incidents.cases import figures, totals
 from incidents.cases.figure_type import Figure
 from incidents.models import Certainty, Counted, Quantity
 from incidents.models.quantities import PERSONS, person_rows, split_breakdown, total_persons
@@ -172,7 +172,21 @@ class CountForm(TwoColumnForm):
                 handled.append(figure)
             else:
                 others.append(figure._replace(is_gross=kind == RowKind.GROSS))
+        if not self.errors.keys() & set(self.count_names):
+            self._check_breakdown(whole, parts)
         return [*filter(None, [whole]), *parts, *others], handled
+
+    def _check_breakdown(self, whole: Figure | None, parts: Sequence[Figure]) -> None:
+        """Add an error if the parts exceed the total unexplained, or if a subgroup would be added into the total."""
+        if whole is None:
+            if any(map(totals.is_subgroup, parts)):
+                self.add_error("persons", "「うち」で始まる内訳があるときは、対象の人数を入力してください。")
+        elif added := totals.excessive_sum(whole, parts):
+            self.add_error(
+                "persons",
+                f"内訳の合計（{added:,}{PERSONS}）が、対象の人数（{figures.words(whole)}）を超えています。"
+                f"数を修正するか、名称を「{totals.OVERLAP}」とした内訳の行に、重複する方の人数を入力してください。",
+            )
 
     def _whole(self) -> Figure | None:
         """Return the figure for the total number of persons, or None if it was left blank or is invalid."""

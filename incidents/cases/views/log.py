@@ -26,6 +26,7 @@ from nerima_core.common.paging import ListPage, page_of
 from nerima_core.organization import rules
 from nerima_core.web.carried_lists import PartlyCarriedListView
 from nerima_core.web.columns import Column, ColumnKind, state_column
+from nerima_core.web.facets.queries import ACROSS, TALLY
 from nerima_core.web.filters import SearchFilter
 
 # What the list leads to, for whoever may.
@@ -66,6 +67,13 @@ class IncidentListView(PartlyCarriedListView):
     @cached_property
     def wanted(self) -> dict[str, str]:
         return narrowing.asked(self.request.GET)
+
+    @property
+    def uses_lead_department(self) -> bool:
+        """Whether the list shows, filters or counts by a column that reads only a joint incident's first department."""
+        query = self.query
+        used = {*query.conditions, *(column.name for column in query.shown), *map(query.params.get, (TALLY, ACROSS))}
+        return not used.isdisjoint(("部", "実施機関"))
 
     def filter_queryset(self, rows: QuerySet) -> QuerySet:
         return narrowing.narrowed(rows, self.wanted, self.day if self.request.GET.get("as_of") else None)

@@ -63,7 +63,6 @@ class Column:
     order    an expression to sort by instead
     is_extra  shown and exported only on request (`extra_column`)
     is_multiple  the expression is the text of a JSON list of `choices`; a row is found and counted under each
-    is_counted_together  each row has one value, so the filter panel (条件を追加) counts all such columns in one query
     expression_label  the label in conditions and counts, if they compare another value than the page shows
     has_only_choices  no row has a value outside `choices`, so a condition on another value is invalid
     unknown  the values that mean "nobody has answered yet"; None stands for an empty cell. A choice labelled 未確認 is
@@ -92,7 +91,6 @@ class Column:
     is_extra: bool = False
     group: str = "基本"
     is_multiple: bool = False
-    is_counted_together: bool = False
     expression_label: str = ""
     has_only_choices: bool = False
     has_few_values: bool = False

@@ -32,6 +32,7 @@ def ask(ward, label, conditions, *, tally="", **window):
     open_from_the_menu(page, label)
     page.get_by_text("条件・表示・出力").click()
     page.get_by_role("link", name="条件を追加").click()
+    expect(page.locator("#picker:not(.htmx-added, .htmx-settling)")).to_be_visible()
     for column, value in conditions.items():
         page.locator("#picker").get_by_text(column, exact=True).first.click()
         fields = page.get_by_role("group", name=column, exact=True).last

@@ -92,7 +92,8 @@ class Official(FastHttpUser):
         address = random.choice(self.lists)
         page = self.open(f"一覧：{LISTS[address]}", address)
         self.wait()
-        if ways := [way for way in page.xpath("//main//a/@href") if way[0] == "?" and "export=" not in way]:
+        links = page.xpath("//main//a[not(@hx-get)]/@href | //main//a/@hx-get")  # as with JavaScript
+        if ways := [way for way in links if way[0] == "?" and "export=" not in way]:
             page = self.open(f"一覧をしぼる：{LISTS[address]}", urljoin(address, random.choice(ways)))
             done[Work.LIST] += 1
             self.wait()

@@ -94,7 +94,7 @@ def test_inspections_are_columns_for_those_who_may_see_them(ward):
     never, done = listed(office, *columns)
     assert (never[:4], bool(never[4]), done) == (("乙", "あり", "未実施", ""), True, inspected)
     assert listed(clerk, *columns) == [("乙", "あり", "", "", ""), inspected]
-    asked = {"sort": "実地検査の期限", "f.実地検査の期限.from": "R7.1.1", "f.実地検査": "0", "pick": "1", "q": "甲"}
+    asked = {"sort": "実地検査の期限", "f.実地検査の期限.from": "R7.1.1", "f.実地検査": "0", "pick": "all", "q": "甲"}
     assert [len(one.get(reverse("outsourcing_list"), asked).context["rows"]) for one in (office, clerk)] == [1, 1]
     assert [len(listed(one, **{"f.実地検査": "0"})) for one in (office, clerk)] == [2, 1]
 

@@ -69,7 +69,7 @@ def test_one_list_has_the_four_kinds_and_a_question_that_a_kind_is_not_asked_is_
     columns = get(ward, "format=json").json()["columns"]
     for name in set(columns) - {"件数・人数"}:
         assert get(ward, urlencode({"sort": name, "format": "json"})).json()["count"] == 4, name
-    assert get(ward, urlencode({"columns": columns, "pick": 1}, doseq=True)).status_code == 200
+    assert get(ward, urlencode({"columns": columns, "pick": "all"}, doseq=True)).status_code == 200
 
 
 @pytest.mark.django_db

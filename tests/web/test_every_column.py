@@ -148,7 +148,7 @@ def test_so_it_does_with_the_samples_and_no_query_breaks_a_page():
         view, client = view_at(url, user), Client()
         client.force_login(user)
         names = [column.name for column in view.query.columns] if view.get_columns() else []
-        page = html.fromstring(client.get(url, {"pick": "1", "columns": names}).text)
+        page = html.fromstring(client.get(url, {"pick": "all", "columns": names}).text)
         assert client.get(url, {"tally": names[-1:], "across": names[:1]}).status_code == 200, url
         asked = [name for name in names if (resolve(url).url_name, name) not in NOT_ASKED]
         assert len(page.xpath("//form[@id='picker']//legend")) >= len(asked) - 1, url

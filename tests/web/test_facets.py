@@ -4,7 +4,9 @@ import io
 from datetime import date
 
 import pytest
+from django.db import connection
 from django.http import QueryDict
+from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from lxml import html
 from openpyxl import load_workbook
@@ -100,6 +102,34 @@ def test_the_form_sends_several_conditions_and_the_url_keeps_only_those(office):
     assert QueryDict(url.partition("?")[2]).dict() == {"q": "甲", "f.種別": "誤送付", "f.発生.to": "R6.3"}
 
 
+def count_queries(client, query):
+    get(client, query)  # fills the caches
+    with CaptureQueriesContext(connection) as queries:
+        get(client, query)
+    return len(queries)
+
+
+def test_the_panel_counts_only_the_open_column(office):
+    closed = count_queries(office, "")
+    assert [count_queries(office, f"pick={name}") - closed for name in ("件名", "種別", "部")] == [0, 1, 1]
+
+
+def test_a_folded_column_keeps_its_condition_and_loads_its_counts_under_the_others(office):
+    (form,) = page(office, "pick=件名&f.種別=紛失&f.発生.from=R6.4").xpath("//form[@id='picker']")
+    assert {pair for pair in form.form_values() if pair[1]} == {("f.種別", "紛失"), ("f.発生.from", "R6.4")}
+    (url,) = form.xpath(".//fieldset[legend='種別']/div/@hx-get")
+    labels = page(office, url).xpath("//form[@id='picker']//details[@open]//label")
+    assert [label.text_content().strip() for label in labels] == ["紛失1件", "誤送付1件"]
+
+
+def test_without_javascript_folded_columns_list_their_declared_choices_uncounted(office):
+    (form,) = page(office, "pick=all").xpath("//form[@id='picker']")
+    labels = form.xpath(".//fieldset[legend='要配慮個人情報' or legend='種別']//label")
+    texts = {label.text_content().strip() for label in labels}
+    assert texts >= {"あり", "なし", "誤送付2件", "紛失1件"}
+    assert form.xpath(".//@hx-get") == []
+
+
 def test_what_is_not_understood_is_said_stays_typed_and_gives_no_file(office):
     shown = page(office, "f.発生.from=R6.2.30&f.ない=1&export=xlsx&apply=1")
     assert shown.xpath("//details[@open]//input[@aria-invalid]/@value")[0] == "R6.2.30"
@@ -130,7 +160,7 @@ def test_counts_and_choices_tell_nothing_of_rows_out_of_sight(clients):
     counted = [[one.text_content().split() for one in page(client, "tally=部").xpath(groups)] for client in clients]
     assert counted == [[["区民部", "2"], ["教育部", "1"], ["合計", "3"]], [["区民部", "2"], ["合計", "2"]]]
     assert titles(office, page(office, "tally=部").xpath(f"{groups}//a/@href")[1]) == "丙"
-    text = get(clerk, "pick=1&f.種別=誤送付").text
+    text = get(clerk, "pick=all&f.種別=誤送付").text
     assert ("2件中" in text, [word for word in ("教育", "学務", "紛失") if word in text]) == (True, [])
 
 

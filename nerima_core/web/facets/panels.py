@@ -11,6 +11,7 @@ from nerima_core.web.facets.definitions import DAYS, EMPTY, FILLED, Facet
 from nerima_core.web.facets.queries import PICK, SORT, TALLY, UNKNOWN, ListQuery
 
 APPLY = "apply"
+_ALL = "all"  # the value of `pick` that renders every column's fields, for a browser without JavaScript
 _PASSING = ("page", "older", "newer", "export", "items", "allow_missing", PICK, APPLY)
 _MOST_OPTIONS = 300
 _RANGES = {ColumnKind.DATE: ("から", "まで"), ColumnKind.NUMBER: ("以上", "以下")}
@@ -127,12 +128,27 @@ def narrow_to(query: ListQuery, facet: Facet, token: str) -> list[tuple[str, str
 
 
 def _picker(query: ListQuery) -> dict[str, Any]:
-    """Return the context of the filter panel. One form covers all columns, so several conditions take one request."""
-    asked = [*query.errors, query.params.get(PICK, ""), *query.offered]
-    opened = next(name for name in asked if name in query.offered)
+    """Return the context of the filter panel. One form covers all columns, so several conditions take one request.
+
+    Each column's counts cost a query, so a folded column's fields are loaded when it is opened. Until then, hidden
+    fields keep its condition.
+    """
+    picked, pick_url = query.params.getlist(PICK), _url_before(query, PICK)
+    opened = next(name for name in (*picked, *query.errors, *query.offered) if name in query.offered)
     groups: dict[str, list[dict[str, Any]]] = {}
-    for name, column in query.offered.items():
-        groups.setdefault(column.group, []).append(_fields(query, name) | {"is_open": name == opened})
+    for at, (name, column) in enumerate(query.offered.items()):
+        fold: dict[str, Any] = {
+            "id": f"facet-{at}",
+            "label": column.condition_label,
+            "is_open": name == opened,
+            "is_set": name in query.conditions,
+        }
+        if name == opened or name in query.errors or _ALL in picked:
+            fold |= _fields(query, name, is_open=name == opened)
+        else:
+            keys = parameter_names_of(name)
+            fold |= {"url": pick_url + quote_plus(name), "hidden": [pair for pair in query.kept if pair[0] in keys]}
+        groups.setdefault(column.group, []).append(fold)
     own = [key for key in query.params if key.startswith(PREFIX)]
     return {
         "groups": groups.items(),
@@ -144,24 +160,24 @@ def _picker(query: ListQuery) -> dict[str, Any]:
     }
 
 
-def _fields(query: ListQuery, name: str) -> dict[str, Any]:
+def _fields(query: ListQuery, name: str, *, is_open: bool) -> dict[str, Any]:
+    """Return a column's inputs and checkboxes. A folded column is counted only if its values are not all declared."""
     facet, params = query.facet(name), query.params
     _, has, start, end, _ = parameter_names_of(name)
     is_listed = facet.kind in (ColumnKind.CHOICE, ColumnKind.YES_NO, *DAYS)
-    counts = query.counts(name, without_own=True) if is_listed else None
+    is_declared = facet.kind is ColumnKind.YES_NO or facet.column.has_only_choices
+    counts = query.counts(name, without_own=True) if is_listed and (is_open or not is_declared) else None
     chosen = query.conditions[name].tokens if name in query.conditions else ()
     tokens = [*facet.labels, *rank_tokens(facet, counts or Counter())[:_MOST_OPTIONS], *chosen]
     if facet.kind is ColumnKind.CHOICE and not facet.labels:
         tokens.sort(key=lambda token: (token == EMPTY, token))
     tokens += [
-        one for one in (FILLED, EMPTY) if not is_listed or facet.kind is ColumnKind.DATE or _is_set(query, facet, one)
+        one for one in (FILLED, EMPTY) if counts is None or facet.kind is ColumnKind.DATE or _is_set(query, facet, one)
     ]
     inputs = list(zip((start, end), _RANGES.get(facet.kind, ()), strict=False))
     if facet.kind in (ColumnKind.TEXT, ColumnKind.LONG_TEXT) or params.get(has):
         inputs.append((has, "を含む"))
     return {
-        "label": facet.column.condition_label,
-        "is_set": name in query.conditions,
         "error": query.errors.get(name, ""),
         "is_date": facet.kind is ColumnKind.DATE,
         "inputs": [(key, params.get(key, ""), words) for key, words in inputs],

@@ -238,20 +238,10 @@ class ListQuery:
 
         With `without_own`, the condition on that column itself is ignored.
         """
-        if without_own and self.offered[name].is_counted_together and name not in self.conditions:
-            return self._joint_counts[name]
         conditions = {
             other: condition for other, condition in self.conditions.items() if other != name or not without_own
         }
         return Counter({token: count for (token,), count in self.groups(name, conditions=conditions).items()})
-
-    @cached_property
-    def _joint_counts(self) -> dict[str, Counter[str]]:
-        found = {name: Counter[str]() for name, column in self.offered.items() if column.is_counted_together}
-        for *values, count in self._grouped(list(found), self.conditions):
-            for name, value in zip(found, values, strict=True):
-                found[name] += Counter(dict.fromkeys(self.facet(name).tokens(value), count))
-        return found
 
     def _grouped(self, names: Sequence[str], conditions: Mapping[str, Condition]) -> Iterable[Sequence[Any]]:
         """Return groups of rows, each as its values in the columns followed by its size. Values may repeat."""

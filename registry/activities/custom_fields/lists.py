@@ -1,7 +1,6 @@
 """The custom fields as columns of a list, and in the Django admin."""
 
 from collections.abc import Callable, Sequence
-from dataclasses import replace
 from functools import cache, partial
 from operator import attrgetter
 from typing import cast
@@ -30,8 +29,7 @@ def with_custom_columns(columns: Sequence[Column], register: str, path: str = "c
     `path` is the attribute path from a row to its custom values, so that the cells need no query.
     """
     taken = {column.name for column in columns}
-    # Count the choices in the query that `has_sensitive`, a column of activities and files, needs anyway.
-    found = [replace(own, is_counted_together=True) if own.expression == "has_sensitive" else own for own in columns]
+    found = list(columns)
     past_labels = cache(lambda: list(CustomField.history.values_list("id", "label")))
     for field in defined_fields(register):
         label = field.label
@@ -44,7 +42,6 @@ def with_custom_columns(columns: Sequence[Column], register: str, path: str = "c
             kind=ColumnKind.CHOICE if field.options else ColumnKind.TEXT,
             choices=field.option_labels,
             is_multiple=field.kind == CustomField.Kind.MULTIPLE,
-            is_counted_together=bool(field.options),
             has_only_choices=bool(field.options),
             former_names=partial(_former_names, field, past_labels),
             is_extra=True,

@@ -68,7 +68,7 @@ def column(kind: RecordKind, key: str, **options: object) -> Column:
             has_only_choices=True,
             group="システム" if question.optional else "取扱い",
         )
-    return replace(found, is_counted_together=True, **options)  # type: ignore[arg-type]
+    return replace(found, **options)  # type: ignore[arg-type]
 
 
 def expression(kind: RecordKind, key: str) -> Expression:

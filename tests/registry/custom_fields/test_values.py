@@ -304,7 +304,7 @@ def test_labels_hints_choices_and_values_stay_text(kind, office):
     pages = [
         publish(kind, version), transitions.page_of(version), url("revise", kind, version),
         url("correct", kind, version),
-        url("answer", kind, draft), url("submit", kind, draft), f"{listed}?pick=1",
+        url("answer", kind, draft), url("submit", kind, draft), f"{listed}?pick=all",
         f"{reverse('search')}?q=100", reverse("master_rows", args=["custom-fields"]),
         reverse("edit_master", args=["custom-fields", multiple.pk]),
     ]  # fmt: skip
@@ -344,16 +344,3 @@ def test_a_value_corrected_while_internal_goes_out_corrected(kind, office, clien
     assert "見本条例" in text
     assert "見本倉庫" in text
     assert "誤記倉庫" not in text
-
-
-@pytest.mark.both_engines
-def test_the_picker_counts_all_choice_fields_in_one_query(kind, office):
-    _, single, multiple = three_fields(kind.register)
-    kind.registered(**{single.name: "c1", multiple.name: ["c1", "c2"]})
-    kind.registered(**{single.name: "c1", multiple.name: ["c2"]})
-    query = office.get(reverse(f"{kind.route}_list")).context["view"].query
-
-    with CaptureQueriesContext(connection) as queries:
-        assert query.counts("保存期間", without_own=True) == {"c1": 2}
-        assert query.counts("廃棄方法", without_own=True) == {"c1": 1, "c2": 2}
-    assert len(queries) == 1

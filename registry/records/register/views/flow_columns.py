@@ -83,7 +83,7 @@ def flow_columns(kinds: Mapping[str, RecordKind], day: date) -> list[Column]:
     return [
         Column(
             "種類", lambda row: kind_of(row).short, "nowrap", expression=each(lambda kind: Value(kind.code)),
-            choices={kind.code: kind.short for kind in kinds.values()}, has_only_choices=True, is_counted_together=True,
+            choices={kind.code: kind.short for kind in kinds.values()}, has_only_choices=True,
         ),
         Column(
             "件名・システム", "title", link=True, below=_below_title, is_main=True, expression=each(_title),
@@ -124,7 +124,6 @@ def further_columns(kinds: Mapping[str, RecordKind]) -> list[Column]:
             {part: subcontracted if kind is OUTSOURCING else not_asked for part, kind in kinds.items()},
             choices={"1": "あり", "0": "記載なし", answer_columns.NOT_ASKED: answer_columns.NOT_ASKED_LABEL},
             has_only_choices=True,
-            is_counted_together=True,
         ),
     ]
 

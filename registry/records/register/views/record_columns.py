@@ -214,7 +214,6 @@ def _grounds_column() -> Column:
         kind=ColumnKind.CHOICE,
         choices=GROUND_CODES["grounds"],
         is_multiple=True,
-        is_counted_together=True,
         has_few_values=True,
         is_extra=True,
         group="内容",

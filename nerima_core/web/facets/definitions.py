@@ -10,7 +10,7 @@ from typing import Any
 from django.core.exceptions import FieldDoesNotExist
 from django.db import models
 from django.db.models import Case, F, QuerySet, Value, When
-from django.db.models.functions import NullIf, TruncDate
+from django.db.models.functions import Concat, NullIf, TruncDate
 from django.db.models.lookups import Contains, Exact
 from django.utils import timezone
 
@@ -190,7 +190,9 @@ def _facet_for_expression(
         return None
     kind, is_text = column.kind or kind or found, isinstance(output, models.CharField | models.TextField)
     if column.is_multiple:
-        order = Case(*(When(Contains(order, json.dumps(code)), then=at) for at, code in enumerate(choices)))
+        # Sort by the first choice, then by the whole list, so that equal cells stay together.
+        keys = {code: Concat(Value(f"{at:04}"), order, output_field=output) for at, code in enumerate(choices)}
+        order = Case(*(When(Contains(order, json.dumps(code)), then=key) for code, key in keys.items()))
     elif set(choices) - {None, ""} and kind is ColumnKind.CHOICE:
         places = [When(Exact(order, code), then=at) for at, code in enumerate(choices) if code not in (None, "")]
         order = Case(*places)

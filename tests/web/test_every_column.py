@@ -36,6 +36,7 @@ NOT_ASKED = {
     ("dispatch_list", "文書番号"),  # encrypted for a 本人通知
     ("dispatch_list", "備考"),  # quotes those numbers
     ("master_rows", "操作"),  # links
+    ("survey_list", "提供先・根拠別の人数"),  # a link to the list that has the figures
     ("flow_map", "件数・人数"),  # free text, which has no order
     ("view_partner", "件数・人数"),
     ("register_changes", "項目"),  # these three compare two versions, which the database cannot do

@@ -133,7 +133,8 @@ def _picker(query: ListQuery) -> dict[str, Any]:
     Each column's counts cost a query, so a folded column's fields are loaded when it is opened. Until then, hidden
     fields keep its condition.
     """
-    picked, pick_url = query.params.getlist(PICK), _url_before(query, PICK)
+    picked = query.params.getlist(PICK)
+    pick_url = _url_before(query, PICK)
     opened = next(name for name in (*picked, *query.errors, *query.offered) if name in query.offered)
     groups: dict[str, list[dict[str, Any]]] = {}
     for at, (name, column) in enumerate(query.offered.items()):

@@ -7,9 +7,10 @@ and `index_changes` does so by hand.
 import json
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Mapping
+from copy import copy
 from typing import Any
 
-from django.db.models import Max, OuterRef, QuerySet, Subquery
+from django.db.models import BooleanField, DateField, IntegerField, Max, OuterRef, QuerySet, Subquery
 from django.utils.dateparse import parse_datetime
 
 from disclosures.models import Erasure
@@ -33,7 +34,6 @@ AT_ONCE = 500
 _LONGEST_SUBJECT = 200
 
 Row = tuple[str, int]  # table of the history, key in it
-Record = tuple[str, int]  # register, key in it
 Compare = Callable[[Iterable[tuple[Any, Any]]], list[list[Change]]]
 
 
@@ -103,11 +103,11 @@ def earlier(links: Iterable[Link]) -> list[Link]:
     return found
 
 
-def _row(link: Link, model: Any, changes: list[Change], subjects: Mapping[Record, list[str]]) -> IndexedChange:
+def _row(link: Link, model: Any, changes: list[Change], subjects: Mapping[Row, list[str]]) -> IndexedChange:
     """Who, when and why from the link itself, as it was signed."""
     said = json.loads(link.content)["values"]
     register = model.instance_type._meta.label_lower if model else link.table
-    subject, *names = subjects.get((register, said["id"]), [register if model else said["action_label"]])
+    subject, *names = subjects.get((link.table, link.row), [register if model else said["action_label"]])
     words = [subject, *names, *(text for change in changes for text in (change.before, change.after))]
     row = IndexedChange(
         sequence=link.sequence,
@@ -130,10 +130,10 @@ def _row(link: Link, model: Any, changes: list[Change], subjects: Mapping[Record
     return row
 
 
-def _words(links: Iterable[Link], compare: Compare) -> tuple[dict[Row, list[Change]], dict[Record, list[str]]]:
+def _words(links: Iterable[Link], compare: Compare) -> tuple[dict[Row, list[Change]], dict[Row, list[str]]]:
     """What each history row changed, and what its record is called; some statements for each table."""
     changes: dict[Row, list[Change]] = {}
-    subjects: dict[Record, list[str]] = {}
+    subjects: dict[Row, list[str]] = {}
     known = tables()
     for table, keys in _by_table(links).items():
         if table not in known:
@@ -144,16 +144,42 @@ def _words(links: Iterable[Link], compare: Compare) -> tuple[dict[Row, list[Chan
         before = history.objects.in_bulk({row.earlier_key for row in rows if row.earlier_key})
         told_of = compare((before.get(row.earlier_key), row) for row in rows)
         changes |= {(table, row.pk): one for row, one in zip(rows, told_of, strict=True)}
-        for key, record in deleted_rows.in_bulk(model, {row.id for row in rows}).items():
-            subjects[model._meta.label_lower, key] = _names(record)
+        records = deleted_rows.in_bulk(model, {row.id for row in rows})
+        names = {key: _names(record) for key, record in records.items()}
+        for row in (row for row in rows if row.id in records):
+            subject, *others = names[row.id]
+            then = _as_written(records[row.id], row)
+            subjects[table, row.pk] = [subject if then is None else _subject(then), *others]
     return changes, subjects
 
 
 def _names(record: Any) -> list[str]:
     """Its subject first. A sheet is named after its business, so it is also found by what tells it from the others."""
+    return [_subject(record), *(identifying_values(record).values() if isinstance(record, RecordVersion) else ())]
+
+
+def _subject(record: Any) -> str:
     is_sealed = isinstance(record, SealableRow) and record.sealed  # the index would outlast its key
-    subject = (record.trail_subject if is_sealed else str(record))[:_LONGEST_SUBJECT]
-    return [subject, *(identifying_values(record).values() if isinstance(record, RecordVersion) else ())]
+    return (record.trail_subject if is_sealed else str(record))[:_LONGEST_SUBJECT]
+
+
+def _as_written(record: Any, row: Any) -> Any:
+    """Return a copy of `record` with the choices, numbers and dates of its history `row`, or None if none differs.
+
+    A label such as 「ス：行っている」 must not state a later result. Typed names stay as they are now, so that a name
+    which was corrected or encrypted since does not come back.
+    """
+    values = {
+        field.attname: getattr(row, field.attname)
+        for field in row.tracked_fields
+        if (field.choices or isinstance(field, (BooleanField, DateField, IntegerField)))
+        and getattr(row, field.attname) != getattr(record, field.attname)
+    }
+    if not values:
+        return None
+    then = copy(record)  # shares the related rows that were loaded for its name
+    vars(then).update(values)
+    return then
 
 
 def _by_table(links: Iterable[Link]) -> dict[str, list[int]]:

@@ -13,6 +13,7 @@ from nerima_core.organization import rules
 if TYPE_CHECKING:
     from nerima_core.files.gate.sent_uploads import SentUpload
     from nerima_core.files.models import StoredFile
+    from nerima_core.history.models import TrackedModel
     from nerima_core.organization.models import User
 
 
@@ -73,6 +74,16 @@ def readers_of(model: type[Model], path: str) -> Callable[[User, StoredFile], bo
 
     def may_read(user: User, stored: StoredFile) -> bool:
         rows = model._default_manager.filter(**{path: stored})
+        return rules.permitted(rows, user, f"view_{model._meta.model_name}").exists()
+
+    return may_read
+
+
+def readers_of_every_version(model: type[TrackedModel], field: str) -> Callable[[User, StoredFile], bool]:
+    """Return a `may_read` for whoever may see a row of `model` whose `field` refers to the file, or once did."""
+
+    def may_read(user: User, stored: StoredFile) -> bool:
+        rows = model._default_manager.filter(pk__in=model.history.filter(**{field: stored}).values("id"))
         return rules.permitted(rows, user, f"view_{model._meta.model_name}").exists()
 
     return may_read

@@ -17,7 +17,7 @@ def register_purposes() -> None:
     """Called once, while the application starts."""
     for code, label, types, may_read in (
         (EVIDENCE, "確認資料の写し", ATTACHMENTS, _may_read_evidence),
-        (PROOF, "改善を示す資料", ATTACHMENTS, purposes.readers_of(AuditFinding, "proof")),
+        (PROOF, "改善を示す資料", ATTACHMENTS, purposes.readers_of_every_version(AuditFinding, "proof")),
         (PAPER, "監査の資料", frozenset({FileType.PDF}), purposes.readers_of(AuditPaper, "file")),
         (MATERIAL, "研修の資料", SCANS, purposes.readers_of(Training, "material")),
     ):

@@ -7,5 +7,5 @@ from oversight.audits.keeping import LIMIT
 from oversight.safeguards.models import SelfCheckAnswer
 from oversight.safeguards.services.self_checks import PROOF
 
-_may_read = purposes.readers_of(SelfCheckAnswer, "proof")
+_may_read = purposes.readers_of_every_version(SelfCheckAnswer, "proof")
 PURPOSE = purposes.Purpose(PROOF, "自己点検の改善を示す資料", ATTACHMENTS, LIMIT, _may_read, reach=Reach.INTERNAL)

@@ -14,16 +14,17 @@ from nerima_core.history.write_context import SYSTEM
 from nerima_core.notices.models import Notice
 from nerima_core.organization.models import Role
 from oversight.audits.independence import OwnDepartment, OwnReport
-from oversight.audits.models import AuditFinding, FindingStatus, Reply
+from oversight.audits.models import AuditFinding, FindingStatus, IndexedChange, Reply
 from oversight.audits.services.findings import (
     add_finding,
     confirm_improvement,
     edit_finding,
     move_finding_due,
+    return_improvement,
     withdraw_finding,
 )
 from oversight.audits.services.planning import edit_audit
-from oversight.audits.services.results import reopen_audit, settle_audit
+from oversight.audits.services.results import attach_audit_evidence, reopen_audit, settle_audit
 from oversight.audits.trail import indexing
 from oversight.audits.trail.unreviewed_changes import without_second_person
 from oversight.audits.views.printouts import improvement_fragment, result_fragment
@@ -67,6 +68,14 @@ class TestAFinding:
         assert office.post(reverse("confirm_improvement", args=[finding.pk])).status_code == 303
         finding.refresh_from_db()
         assert (finding.status, finding.proof.name) == (FindingStatus.DONE, "貸出簿.png")
+
+    def test_the_proof_of_a_returned_report_stays_open_to_its_readers(self, finding):
+        first = reported(finding)
+        reported(return_improvement(first, reason="不十分", actor=SYSTEM, on=TODAY), proof=picture("追加.png"))
+        download = reverse("download_file", args=[first.proof_id])
+        readers = [signed_in(Role.CLERK, finding.audit.department), signed_in(Role.AUDITOR), signed_in(Role.CLERK)]
+        assert [reader.get(download).status_code for reader in readers] == [200, 200, 404]
+        assert f'href="{download}">記録簿.png' in readers[1].get(finding.get_absolute_url()).text
 
     def test_only_the_audited_department_and_the_office_see_it(self, finding):
         finding = reported(finding)
@@ -210,3 +219,14 @@ def test_a_plan_is_not_moved_to_a_day_on_which_its_department_has_ended():
     given = {"kind": audit.kind, "with_security": False, "lock": audit.lock, "actor": SYSTEM}
     with pytest.raises(ValidationError, match="はありません"):
         edit_audit(audit, planned_on=HELD_ON + timedelta(days=1), **given)
+
+
+def test_a_history_line_names_the_result_of_its_time(item):
+    audit = planned()
+    attach_audit_evidence(audit, item=item, file=picture(), actor=SYSTEM, on=TODAY)
+    answered(audit, ア="unmet")
+    answered(audit)
+    end_transaction()
+    indexing.complete()
+    lines = IndexedChange.objects.filter(register="audits.auditanswer").order_by("sequence")
+    assert [line.subject_label for line in lines] == ["ア：未記入", "ア：行っていない", "ア：行っている"]

@@ -84,6 +84,17 @@ def test_a_no_is_followed_up_and_each_step_goes_back(ward):
         self_checks.report_remedy(row, lock=1, **report)
 
 
+def test_the_proof_of_a_returned_remedy_stays_open_to_its_readers(ward):
+    report = {"improvement": "作成した。", "improved_on": TODAY, "actor": ward.tax_clerk, "on": TODAY}
+    first = self_checks.report_remedy(ward.sheet.answers.unmet().get(), proof=picture(), lock=0, **report)
+    row = self_checks.return_remedy(first, reason="不十分", actor=ward.office, on=TODAY)
+    self_checks.report_remedy(row, proof=picture("追加.png"), lock=row.lock, **report)
+    download = reverse("download_file", args=[first.proof_id])
+    readers = [signed_in(user) for user in (ward.office, ward.tax_clerk, ward.clerk)]
+    assert [reader.get(download).status_code for reader in readers] == [200, 200, 404]
+    assert f'href="{download}">記録簿.png' in readers[0].get(row.get_absolute_url()).text
+
+
 def test_whoever_entered_a_remedy_confirms_it_only_if_nobody_else_can(ward):
     row = ward.sheet.answers.unmet().get()
     self_checks.report_remedy(row, improvement="作成した。", improved_on=TODAY, lock=0, actor=ward.office, on=TODAY)

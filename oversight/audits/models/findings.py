@@ -28,6 +28,15 @@ class FindingStatus(models.TextChoices):
     WITHDRAWN = "withdrawn", "取消し"
 
 
+def earlier_reports(row: TrackedModel, return_action: str) -> list[models.Model]:
+    """Return the history rows of the returned reports of a finding or a self-check's remedy, oldest first.
+
+    The last one is left out until the next report, because the page still shows it as the current report.
+    """
+    returns = list(row.history.filter(action=return_action).select_related("proof").order_by("history_id"))
+    return returns[:-1] if row.return_reason else returns
+
+
 class AuditFindingQuerySet(TrackedQuerySet):
     """Reads of the findings."""
 

@@ -26,6 +26,7 @@ from oversight.audits.forms.findings import (
 )
 from oversight.audits.independence import OwnReport, is_own_audit
 from oversight.audits.models import AuditFinding, AuditStatus
+from oversight.audits.models.findings import earlier_reports
 from oversight.audits.services import findings as services
 from oversight.audits.views.base import LIST_PAGE, AuditFormView
 from oversight.audits.views.results import items_of
@@ -90,8 +91,7 @@ def view_auditfinding(request: HttpRequest, pk: int) -> HttpResponse:
     if finding.has_lapsed:
         may.clear()
     due_on = finding.due_on if finding.status == "open" and not finding.has_lapsed else None
-    returns = list(finding.history.filter(action="return_improvement").order_by("history_id"))
-    earlier = returns[:-1] if finding.return_reason else returns  # the last one is still shown as the present report
+    earlier = earlier_reports(finding, "return_improvement")
     context = {"finding": finding, "may": may, "due_on": due_on, "earlier": earlier, "is_audited": is_audited}
     if "confirm_improvement" in may and services.is_own_report(finding, request.user, timezone.localdate()):
         context["own_report"] = OwnReport.default_message

@@ -21,6 +21,7 @@ from nerima_core.web.service_views import ActionView
 from oversight.audits.forms.findings import MoveFindingDueForm
 from oversight.audits.independence import OwnReport
 from oversight.audits.models import FindingStatus
+from oversight.audits.models.findings import earlier_reports
 from oversight.safeguards.board import evidence
 from oversight.safeguards.board.steps import register_facts
 from oversight.safeguards.forms.self_checks import AnswerForm, RemedyForm
@@ -171,7 +172,8 @@ def view_selfcheckanswer(request: HttpRequest, pk: int) -> HttpResponse:
     user: Any = request.user
     answer = rules.find(_UNMET, user, "view_selfcheckanswer", pk=pk)
     may = rules.allowed(user, ["report_remedy", "confirm_remedy", "return_remedy", "move_remedy_due"], answer)
-    context = {"answer": answer, "may": may, "entries": changes.entries([answer])}
+    earlier = earlier_reports(answer, "return_remedy")
+    context = {"answer": answer, "may": may, "earlier": earlier, "entries": changes.entries([answer])}
     if "confirm_remedy" in may and services.is_own_report(answer, user, timezone.localdate()):
         context["own_report"] = OwnReport.default_message
     return render(request, "safeguards/remedy.html", context)

@@ -79,7 +79,7 @@ class LetterDrafts(CouncilLetters):
     def task(self, row: CouncilLetter) -> Task:
         if row.is_opinion and row.confirmed_on is None:
             return self.line(row, verb="答申書の会長の確認を受ける")
-        return self.line(row, verb=f"{row.get_kind_display()}を発出する")
+        return self.line(row, verb=f"{row.get_kind_display()}を発出する", not_before=row.paper_day)
 
 
 @register

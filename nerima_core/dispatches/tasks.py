@@ -9,6 +9,7 @@ from typing import Any
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.urls import reverse
 
+from nerima_core.common.wareki import format_date
 from nerima_core.dispatches import kinds
 from nerima_core.dispatches.approval_bundles import FOLLOWS_LEAD
 from nerima_core.dispatches.models import HAS_LAPSED, IN_FORCE, LAPSED, Approval, ApprovalPolicy, Dispatch, Status
@@ -136,7 +137,11 @@ class PapersToSend(Dispatches):
             button = "書類を確認"
             url = row.get_absolute_url()
             mark = mark or LAPSED_NOTE
-        return Task(row.title, url, mark, state, button=button, verb=_VERBS[button], key=key)
+        task = Task(row.title, url, mark, state, button=button, verb=_VERBS[button], key=key)
+        if row.stage == Approval.APPROVED and not mark and row.paper_day > self.day:
+            detail = f"書類の日付（{format_date(row.paper_day)}）から発出できます。"
+            return replace(task, detail=detail, not_before=row.paper_day)
+        return task
 
 
 @register

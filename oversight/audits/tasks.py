@@ -166,6 +166,9 @@ class PaperDrafts(TaskSource):
         asked = Dispatch.objects.filter(kind=AuditPaper.PAPER_KIND).exclude(approval="", digest="")
         return AuditPaper.objects.filter(status=PaperStatus.DRAFT).exclude(pk__in=asked.values("row"))
 
+    def task(self, row: AuditPaper) -> Task:
+        return self.line(row, not_before=row.paper_day)
+
 
 @register
 class TrailFaults(TaskSource):

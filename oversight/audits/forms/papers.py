@@ -11,6 +11,7 @@ from nerima_core.printing.prose.paste_cleanup import clean
 from nerima_core.web.forms import TwoColumnForm, TwoColumnLockForm, date_field, textarea_field
 from oversight.audits.models import Audit
 
+_PAPER_DAY = "発出する日です。発出後に審議会の次第に追加できるため、会議の資料をまとめる前の日にします。"
 _CONVENTIONS = "⑴、ア、・で始まる行は箇条、「｜」は表の区切りです。Wordから貼り付けられます。"
 
 
@@ -18,7 +19,7 @@ class DraftPaperForm(TwoColumnForm):
     """監査の資料の作成."""
 
     fiscal_year = forms.TypedChoiceField(label="年度", coerce=int)
-    paper_day = date_field("書類の日付", help_text="審議会の開催日など。この日に適用される様式で作成します。")
+    paper_day = date_field("書類の日付", help_text=f"{_PAPER_DAY}この日の様式で作成します。")
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -32,7 +33,7 @@ class EditPaperForm(TwoColumnLockForm):
 
     title = forms.CharField(label="件名", max_length=200)
     issuer = forms.CharField(label="発出者", max_length=200, required=False, help_text="連名は「／」で区切ります。")
-    paper_day = date_field("書類の日付")
+    paper_day = date_field("書類の日付", help_text=_PAPER_DAY)
     overview = textarea_field("実施概要", 14, required=False, validators=[long_text], help_text=_CONVENTIONS)
     results = textarea_field("結果概要", 14, required=False, validators=[long_text], help_text=_CONVENTIONS)
 

@@ -5,7 +5,7 @@ from typing import Any
 
 from nerima_core.common import municipality
 from nerima_core.common.wareki import format_date
-from nerima_core.printing.prose.paste_cleanup import BAR
+from nerima_core.printing.prose.paste_cleanup import BAR, clean
 from nerima_core.printing.prose.placeholders import TO_FILL
 from oversight.audits.models import Audit, AuditFinding, AuditItem, AuditStatus, FindingStatus
 
@@ -31,6 +31,24 @@ def results(wording: Wording, audits: Sequence[Audit]) -> str:
     said = [audit for audit in audits if audit.remarks and audit.status == AuditStatus.SETTLED]
     remarks = [f"【{audit.name}に対する所見】\n{audit.remarks}" for audit in said]
     return "\n\n".join(["\n".join(rows), *remarks])
+
+
+def table_differences(drafted: str, edited: str) -> tuple[list[str], list[str]]:
+    """Return the table rows that only `drafted` has, and those that only `edited` has, in whatever order they are."""
+    before = _table_rows(drafted)
+    after = _table_rows(edited)
+    return [row for row in before if row not in after], [row for row in after if row not in before]
+
+
+def _table_rows(text: str) -> list[str]:
+    """Return the rows of the text's tables. A further finding gets the department and day of the row above."""
+    rows: list[str] = []
+    above: list[str] = []
+    for cells in (line.split(BAR) for line in clean(text).splitlines() if BAR in line):
+        if any(cells[:2]):
+            above = cells[:2]
+        rows.append(BAR.join([*above, *cells[2:]]))
+    return rows
 
 
 def outcome(audit: Audit, nothing: str, *, with_states: bool = False) -> list[str]:

@@ -1,6 +1,6 @@
 """The PaperKind for audit reports (監査の資料). An auditor approves them, never an audited department."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from datetime import date
 from typing import Any
 
@@ -15,6 +15,7 @@ from nerima_core.organization.models import User
 from nerima_core.organization.municipality import organ_name
 from nerima_core.organization.paper_approvals import entered_on
 from nerima_core.printing import sheets
+from nerima_core.printing.prose.placeholders import TO_FILL
 from oversight.audits import drafting
 from oversight.audits.independence import is_own_audit
 from oversight.audits.models import Audit, AuditItem, AuditPaper, AuditStatus
@@ -59,6 +60,15 @@ class AuditPapers(PaperKind):
         issuer = services.present_issuer(row) if dispatch.pk else row.issuer
         renamed = [ChangedFact("発出者", row.issuer, issuer)] if issuer != row.issuer else []
         return renamed + super().changes(row, dispatch)
+
+    def cautions(self, row: AuditPaper) -> Iterator[str]:
+        """Yield how the draft's table differs from the finalized results, since an audited office may edit it."""
+        results = next(fact.value for fact in self.facts(row) if fact.name == "results")
+        missing, added = drafting.table_differences(results, row.results)
+        missing = [line for line in missing if TO_FILL not in line]  # an audit without a result
+        for label, lines in (("資料の表にない行", missing), ("確定した結果にない行", added)):
+            if lines:
+                yield f"結果概要の表が、確定した監査の結果と異なります。{label}：「{'」「'.join(lines)}」"
 
     def take_facts(self, row: AuditPaper, on: date, actor: Actor) -> None:
         services.take_facts(row, dispatch_for_draft(self, row).made_from, actor)

@@ -5,15 +5,21 @@ from datetime import date, timedelta
 import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
+from django.utils import timezone
 
 from incidents.statements.checks import Unfilled, WrongPaperDay
 from incidents.statements.staff_names import NamesStaff
+from nerima_core.dispatches import kinds
 from nerima_core.dispatches.errors import NoLongerDraft
+from nerima_core.dispatches.models import Approval
 from nerima_core.dispatches.papers import PaperStatus
 from nerima_core.dispatches.services.issuance import IssueDetails
+from nerima_core.dispatches.services.locks import dispatch_for_draft
 from nerima_core.history.errors import DomainError, IssuedIsFrozen
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
+from nerima_core.printing.prose.paste_cleanup import clean
+from nerima_privacy.home.worklist.rows import row_for
 from oversight.audits.models import AuditPaper
 from oversight.audits.services.findings import add_finding
 from oversight.audits.services.papers import (
@@ -23,6 +29,7 @@ from oversight.audits.services.papers import (
     issue_audit_paper,
 )
 from tests.audits.factories import TODAY, AuditItemFactory, planned, settled
+from tests.home.dashboards import groups
 from tests.incidents.pages import boxes, signed_in
 from tests.organization.factories import DepartmentFactory, person
 from tests.printing.papers import text_of
@@ -70,6 +77,25 @@ def test_it_tells_each_finding_and_leaves_open_what_is_not_settled():
         "区民部 税務課｜９月１０日｜なし",
         "区民部 収納課｜（記入してください）｜（記入してください）",
     ]
+
+
+def test_the_approver_is_told_how_the_table_differs_from_the_results():
+    audit = planned(DepartmentFactory(name="住宅課"))
+    for text in ("施錠の記録がない", "USBメモリ(2本)の台帳がない"):
+        add_finding(audit, item=None, text=text, due_on=None, actor=SYSTEM, on=TODAY)
+    settled(audit)
+    settled(planned(DepartmentFactory(name="税務課")))
+    paper = drafted()
+    header, first, second, other = paper.results.splitlines()
+
+    def cautions(*lines):
+        paper.results = clean("\n".join(lines))
+        return "".join(kinds.get(paper.PAPER_KIND).cautions(paper))
+
+    assert cautions("結果は、次のとおりです。", header, other, first, second, "", "以上") == ""
+    assert "表にない行：「区民部 住宅課｜９月１０日｜USBメモリ" in cautions(header, first, other)
+    assert "結果にない行：「区民部 税務課｜９月１０日｜USBメモリ" in cautions(header, first, other, second)
+    assert "｜施錠の記録がある」" in cautions(header, first.replace("ない", "ある"), second, other)
 
 
 class TestAfterAnAudit:
@@ -127,6 +153,19 @@ class TestAfterAnAudit:
             Role.SECRETARIAT,
             Role.AUDITOR,
         }
+
+    def test_the_task_to_issue_it_is_not_due_before_its_date(self):
+        office, day = person(Role.OFFICE), timezone.localdate() + timedelta(days=60)
+        paper = filled(drafted(), paper_day=day)
+
+        def target(code):
+            (group,) = groups(office, only=code)
+            return row_for(group.source, group.rows[0], 0).target
+
+        assert target("audit_papers") == day
+        dispatch = dispatch_for_draft(kinds.get(paper.PAPER_KIND), paper)
+        dispatch.store_as(SYSTEM, action="approve_dispatch", approval=Approval.APPROVED, paper_day=day)
+        assert target("papers_to_send") == day
 
     def test_a_draft_is_dropped_with_its_reason(self):
         office, paper = signed_in(Role.OFFICE), drafted()

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from datetime import date
+from itertools import takewhile
 
 from django.db.models import Q
 from django.utils import timezone
@@ -23,6 +24,7 @@ from registry.records.register_changes.events import Change, Event
 from registry.records.register_changes.registers import FILES, REGISTERS, RecordRegister, Register
 
 _LEFT_OUT = "（記載省略）"
+_OPENING = "までに台帳に入力された異動"
 
 
 def paper_text(changes: Sequence[Change], conditions: Sequence[str], user: User) -> str:
@@ -46,12 +48,13 @@ def paper_text(changes: Sequence[Change], conditions: Sequence[str], user: User)
         name = _LEFT_OUT if file in unnamed else change.version.name
         when = format_date(change.day) + (f"（{late_filings.MARK}）" if change.is_late else "")
         words = [_in_words(change, part, is_internal=part.label in internal) for part in descriptions[change]]
+        words = [*_counterpart_lines(change, descriptions[change]), *words]
         # A line whose first cell is empty continues the row above.
         lines = [(f"{name}（{change.register.label}）", f"{when}、{change.holder.name}")]
         lines += [("", text) for text in ([_LEFT_OUT] if file in undescribed else words)]
         return "\n".join(BAR.join(" ".join(cell.replace(BAR, "／").split()) for cell in line) for line in lines)
 
-    lines = [f"{format_date(today)}までに台帳に入力された異動（{len(changes):,}件）は、つぎのとおりです。"]
+    lines = [f"{format_date(today)}{_OPENING}（{len(changes):,}件）は、つぎのとおりです。"]
     lines += [f"・{text}" for text in conditions]
     groups = {event: [change for change in changes if change.event == event] for event in Event}
     for number, event in enumerate(filter(groups.get, Event), 1):
@@ -59,6 +62,32 @@ def paper_text(changes: Sequence[Change], conditions: Sequence[str], user: User)
         lines.append(BAR.join(["名称（台帳）", "異動日、所管課および内容"]))
         lines += map(table_row, sorted(groups[event], key=lambda change: change.day))
     return "\n".join(lines)
+
+
+def has_same_scope(text: str, other: str) -> bool:
+    """Return whether two texts from `paper_text` have the same period and conditions.
+
+    A period that runs up to the day of drafting, as the current fiscal year does, is the same on a later day.
+    """
+    (day, conditions), (other_day, other_conditions) = _scope(text), _scope(other)
+    if not (day and other_day):
+        return False
+    moved_on = [line.replace(f"から{day}まで", f"から{other_day}まで") for line in conditions]
+    return other_conditions in (conditions, moved_on)
+
+
+def _scope(text: str) -> tuple[str, list[str]]:
+    """Return a paper's day of drafting and its lines of conditions. The day is "" for any other kind of paper."""
+    first, *lines = text.splitlines() or [""]
+    day, opening, _ = first.partition(_OPENING)
+    return day if opening else "", list(takewhile(lambda line: line.startswith("・"), lines))
+
+
+def _counterpart_lines(change: Change, differences: Sequence[Difference]) -> list[str]:
+    """Return the line that names a record's other party, unless the row's own description does."""
+    label, name = change.register.summary_label, change.version.counterpart
+    is_described = any((part.label, part.after) == (label, name) for part in differences)
+    return [f"{label}：{name}"] if name and not is_described else []
 
 
 def _records_of_closed_sessions() -> set[tuple[Register, int]]:

@@ -313,7 +313,8 @@ class ValueFormatter:
         if isinstance(value, date):
             return format_date(value)
         if isinstance(value, bool):
-            return "はい" if value else "いいえ"
+            yes, no = getattr(field.model, "ANSWER_WORDS", {}).get(field.name, ("はい", "いいえ"))
+            return str(yes if value else no)
         if hasattr(field, "in_words"):
             return field.in_words(value)
         texts = getattr(field.model, "CODE_LISTS", {}).get(field.name, {})

@@ -125,6 +125,8 @@ class TrackedWrites(models.Model):
 
     # Fields that hold a list of codes: field → {code: what a reader of the trail shall see}.
     CODE_LISTS: ClassVar[Mapping[str, Mapping[str, str]]] = {}
+    # Boolean fields that a form asks in other words than はい and いいえ: field → the words for True and False.
+    ANSWER_WORDS: ClassVar[Mapping[str, tuple[str, str]]] = {}
     # Fields whose value is only a suggestion while the row's `status` is one of these: field → those states.
     PROPOSED_IN: ClassVar[Mapping[str, Collection[str]]] = {}
     # Inherited fields that this model's history shows under another label: field → that label.

@@ -27,8 +27,9 @@ from registry.activities.transfers.services import transfer_activity
 from registry.file_register.models import PersonalFileVersion
 from registry.file_register.services.steps import abolish_personal_file
 from registry.records.register.services import amending, record_ends
-from registry.records.register_changes.events import changes_for
+from registry.records.register_changes.events import MAIN_EVENTS, changes_for
 from registry.records.register_changes.periods import Period
+from registry.records.register_changes.registers import RecordRegister
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, OUTSOURCING, PROVISION
 from registry.records.states import Route, Status
 from tests.councils.factories import TermFactory, meeting_of
@@ -285,10 +286,61 @@ def test_the_list_becomes_a_paper_that_keeps_its_text_and_leaves_out_what_is_wit
     assert MeetingPaper.objects.get(pk=paper.pk).text == paper.text
 
 
+def test_the_paper_and_the_files_name_the_other_party_on_each_row_of_a_record(ward, office):
+    officer = person(Role.OFFICE)
+    changes = changes_for(officer, Period(date(2022, 4, 1), date(2023, 3, 31)))
+    of_records = [change for change in changes if isinstance(change.register, RecordRegister)]
+    assert {change.event for change in of_records} == set(MAIN_EVENTS)
+    for change in of_records:
+        line = " ".join(f"{change.register.summary_label}：{change.version.counterpart}".split())
+        assert paper_text([change], [], officer).count(line) == 1
+    parties = [row["相手方"] for row in rows_of(office, **YEAR) if row["相手方"]]
+    assert parties == [change.version.counterpart for change in of_records]
+
+
+def test_an_answer_is_in_the_words_of_its_form(ward, office):
+    activity = registered_activity(ward.tax, name="回答の業務", has_sensitive=False, has_deceased=False)
+    change = submitted_change_of(activity, has_sensitive=True, has_deceased=True)
+    services.register_activity(change, on=date(2022, 8, 1), actor=SYSTEM)
+    file = registered_file(ward.tax, date(2021, 4, 1), name="回答のファイル", has_sensitive=False)
+    changed_file(file, date(2022, 8, 1), has_sensitive=True, invites_proposals=True)
+    assert [row["変更後"] for row in rows_of(office, **YEAR, q="回答の")] == [
+        "【要配慮個人情報】含む\n【死者に関する情報】あり",
+        "【要配慮個人情報】含む\n【行政機関等匿名加工情報の提案の募集】該当",
+    ]
+
+
+def test_the_same_list_again_replaces_its_paper_until_that_is_final(ward, office, monkeypatch):
+    meeting = meeting_of(TermFactory())
+    papers = MeetingPaper.objects.filter(meeting=meeting, item__block__kind="report")
+
+    def add(query, today, title="異動"):
+        monkeypatch.setattr(timezone, "now", lambda: datetime(*today, 12, tzinfo=timezone.get_default_timezone()))
+        office.force_login(person(Role.OFFICE))
+        url = reverse("report_register_changes") + query
+        return office.get(office.post(url, {"meeting": meeting.pk, "title": title})["Location"]).text
+
+    add("", (2022, 9, 30))  # the current year, which ends today
+    first = papers.get()
+    assert "差し替えました" in add("", (2023, 3, 1), title="3月までの異動")
+    paper = papers.get()
+    assert (paper.pk, paper.number, paper.is_ready) == (first.pk, first.number, False)
+    assert paper.title == paper.item.title == "3月までの異動"
+    assert ("給付金" in first.text, "給付金" in paper.text) == (False, True)
+    assert set(first.item.matter_keys) <= set(paper.item.matter_keys)
+    assert any(key.startswith("abolished:") for key in paper.item.matter_keys)
+    assert "追加しました" in add("?event=ended", (2023, 3, 1))
+    paper.store_as(SYSTEM, action="edit_meeting_paper", is_ready=True)
+    add("", (2023, 3, 2))
+    assert papers.count() == 3
+    assert papers.get(pk=paper.pk).text == paper.text
+
+
 def test_the_paper_names_no_record_of_a_closed_session_as_observers_read_it(ward):
     meeting = meeting_of(TermFactory())
     for name, department in {"公開の委託": ward.tax, "秘密の委託": DepartmentFactory(name="内偵課")}.items():
-        proposal = records.accepted(OUTSOURCING, department=department, subject=name, items=f"{name}の項目")
+        values = {"subject": name, "items": f"{name}の項目", "partner_name": f"{name}の会社"}
+        proposal = records.accepted(OUTSOURCING, department=department, **values)
         item = put_on_agenda(meeting, proposal, kind="consultation", actor=SYSTEM)
         records.carry_on(proposal, Status.DECIDED)
     item.store_as(SYSTEM, action="edit_agenda_item", is_public=False, closed_ground="事務に支障があるため")

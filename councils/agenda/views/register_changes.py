@@ -40,8 +40,8 @@ class ReportRegisterChangesView(ServiceFormView):
     heading = "異動一覧を審議会の次第に追加"
     submit_label = "次第に追加"
     list_page = ("異動一覧", "register_changes")
-    success_message = "「{result}」を、{result.meeting}の次第に追加しました。資料の内容を確認して、確定してください。"
     creates = True
+    is_replaced = False
 
     @cached_property
     def change_list(self) -> RegisterChangesView:
@@ -61,7 +61,10 @@ class ReportRegisterChangesView(ServiceFormView):
 
     def get_explanation(self) -> str:
         rows = f"{len(self.change_list.listed):,}件の異動（{'／'.join(self.conditions)}）"
-        return f"{rows}を、報告の資料にします。追加した後に台帳が変わっても、資料は変わりません。"
+        return (
+            f"{rows}を、報告の資料にします。追加した後に台帳が変わっても、資料は変わりません。"
+            "同じ期間と条件の未確定の資料が会議にある場合は、その資料を差し替えます。本文に加えた修正は、残りません。"
+        )
 
     def get_initial(self) -> dict[str, object]:
         return {"title": f"台帳の異動について（{self.change_list.period}）"}
@@ -73,9 +76,17 @@ class ReportRegisterChangesView(ServiceFormView):
         if self.warning:
             raise DomainError("適用していない条件があります。異動一覧で、条件を指定し直してください。")
         changes = self.change_list.listed
-        return report_register_changes(
+        earlier = set(form.cleaned_data["meeting"].items.values_list("pk", flat=True))
+        item = report_register_changes(
             changes=changes, conditions=self.conditions, actor=self.user, **form.cleaned_data
         )
+        self.is_replaced = item.pk in earlier
+        return item
+
+    def get_success_message(self, result: AgendaItem) -> str:
+        added = f"「{result}」を、{result.meeting}の次第に追加しました。"
+        replaced = f"{result.meeting}の「{result}」の資料を、差し替えました。"
+        return f"{replaced if self.is_replaced else added}資料の内容を確認して、確定してください。"
 
     def get_next_url(self, result: AgendaItem) -> str:
         return reverse("view_agenda", args=[result.meeting_id])

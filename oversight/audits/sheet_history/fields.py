@@ -14,16 +14,6 @@ from nerima_core.common.text import strip_invisible
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.history.changes import ValueFormatter
 
-_CONTAINS = {True: "含む", False: "含まない"}
-_YES_NO = {
-    "has_sensitive": _CONTAINS,
-    "has_ordinance_sensitive": _CONTAINS,
-    "has_deceased": _CONTAINS,
-    "has_my_number": _CONTAINS,
-    "has_manual_twin": {True: "有", False: "無"},
-    "invites_proposals": {True: "該当", False: "非該当"},
-}
-
 
 @dataclass(frozen=True)
 class Snapshot:
@@ -73,8 +63,6 @@ def _column_text(field: models.Field, snapshot: Snapshot) -> str:
     if isinstance(field, RowsField):
         days = [part.name for part in field.columns if part.is_date]
         return field.in_words([row | {name: day_text(date_in(row, name)) for name in days} for row in value])
-    if field.name in _YES_NO:
-        return _YES_NO[field.name].get(value, "")
     if codes := getattr(field.model, "CODE_LISTS", {}).get(field.name):
         value = [code for code in codes if code in value] + sorted(set(value) - set(codes))
     return normalized_text(snapshot.names.shown(field, value))

@@ -175,6 +175,11 @@ class ActivityVersion(DepartmentScoped, FiledVersion):
         "item_kinds": {kind.value: kind.short for kind in ItemKind},
         "collected_from": dict(Collection.choices),
     }
+    ANSWER_WORDS = {
+        "has_sensitive": ("含む", "含まない"),
+        "has_my_number": ("含む", "含まない"),
+        "has_deceased": ("あり", "なし"),
+    }
 
     activity = models.ForeignKey(Activity, models.PROTECT, related_name="versions", verbose_name="業務")
     status = models.CharField("状態", max_length=16, choices=FilingStatus, default=FilingStatus.DRAFT)

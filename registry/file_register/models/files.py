@@ -73,6 +73,13 @@ class PersonalFileVersion(DepartmentScoped, FiledVersion):
 
     REGISTER = CustomField.Register.FILE
     CODE_LISTS = {"exclusions": dict(EXCLUSION_CHOICES), "withheld_parts": dict(WithheldPart.choices)}
+    ANSWER_WORDS = {
+        "has_sensitive": ("含む", "含まない"),
+        "has_ordinance_sensitive": ("含む", "含まない"),
+        "has_my_number": ("含む", "含まない"),
+        "has_manual_twin": ("有", "無"),
+        "invites_proposals": ("該当", "非該当"),
+    }
 
     file = models.ForeignKey(PersonalFile, models.PROTECT, related_name="versions", verbose_name="個人情報ファイル")
     department = models.ForeignKey(Department, models.PROTECT, related_name="file_versions", verbose_name="所管課")

@@ -33,6 +33,7 @@ def columns(differences: Callable[[Change], Sequence[Difference]], *, is_for_fil
     """Return the list's columns. `differences` gives a row's changed fields.
 
     The page shows the register and the mark of a late filing under other cells, so only files have columns for them.
+    A file has no links, so it also needs the partner to distinguish the records of one activity.
     """
     choice = ColumnKind.CHOICE
     return [
@@ -64,6 +65,7 @@ def columns(differences: Callable[[Change], Sequence[Difference]], *, is_for_fil
             kind=ColumnKind.TEXT,
             is_main=True,
         ),
+        Column("相手方", "version.counterpart", kind=ColumnKind.TEXT, is_extra=not is_for_file),
         Column("所管課", "holder.name", export_value="holder.full_name", plain="holder.full_name", kind=choice),
         *_word_columns(differences),
         Column(
@@ -73,7 +75,6 @@ def columns(differences: Callable[[Change], Sequence[Difference]], *, is_for_fil
             kind=ColumnKind.YES_NO,
             is_extra=not is_for_file,
         ),
-        Column("相手方", "version.counterpart", kind=ColumnKind.TEXT, is_extra=True),
         Column("部", "holder.division", kind=choice, is_extra=True),
         Column("実施機関", "holder.organ", kind=choice, is_extra=True),
     ]

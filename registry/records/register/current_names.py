@@ -14,6 +14,7 @@ from registry.activities.models import ActivityVersion
 from registry.records.models import Partner, RecordVersion
 from registry.records.models.partners import name_on
 from registry.records.partners.names import PartnerIndex, is_same_name, partner_key
+from registry.records.register.last_days import versions_with_same_partner
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, RecordKind
 from registry.records.states import Status
 
@@ -40,13 +41,11 @@ def with_current_names(rows: QuerySet[Any], kind: RecordKind, day: date) -> Quer
             "successor_name": F("partner__successor__name"),
             "named_on": Value(day),
         }
-    same = [kind.identity] if kind is OUT_OF_PURPOSE else [kind.identity, "partner_turn"]
-    turn = kind.model.objects.filter(valid_from__isnull=False, **{name: OuterRef(name) for name in same})
+    turn = versions_with_same_partner(kind)
     if kind is LINKAGE:  # A linkage's start date (結合年月日) stays that of its first partner.
         first_day = turn.order_by("valid_from").values("valid_from")[:1]
         names["partner_since"] = Case(When(partner_turn__gt=0, then=Subquery(first_day)))
-    else:
-        names["turn_ends"] = Subquery(turn.order_by("-valid_from", "-pk").values("valid_to")[:1])
+    names["turn_ends"] = Subquery(turn.order_by("-valid_from", "-pk").values("valid_to")[:1])
     annotated: QuerySet[Any] = rows.annotate(**names)
     return annotated
 

@@ -2,13 +2,14 @@
 
 from datetime import date, timedelta
 
-from django.db.models import Case, DateField, Exists, F, OuterRef, Q, Value, When
+from django.db.models import Case, DateField, Q, Value, When
 from django.db.models.functions import Cast, Coalesce, Least
 
 from nerima_core.common import fiscal_year
 from nerima_core.web.columns import Column, ColumnKind, extra_column
-from registry.records.models import OutsourcingVersion
 from registry.records.models.outsourcings import Renewal
+from registry.records.register.last_days import last_day_of_period
+from registry.records.sheets.kinds import OUTSOURCING
 
 
 def expiry_column(day: date) -> Column:
@@ -18,21 +19,10 @@ def expiry_column(day: date) -> Column:
     """
 
     def earliest() -> Coalesce:
-        ends = _last_day_of_sheet(), _last_day_of_contract(day)
+        ends = last_day_of_period(OUTSOURCING), _last_day_of_contract(day)
         return Coalesce(Least(*ends), *ends)  # SQLite's least value is NULL if either is
 
     return extra_column("契約の満了日", earliest, ColumnKind.DATE, unknown=(None,))
-
-
-def _last_day_of_sheet() -> Case:
-    """Return an expression for the sheet's last day. A version that a later one cuts short keeps its written day."""
-    following = OutsourcingVersion.objects.filter(
-        outsourcing=OuterRef("outsourcing"), valid_from=OuterRef("valid_to"), is_superseded=False
-    )
-    return Case(
-        When(~Exists(following), then=Cast(F("valid_to") - timedelta(days=1), DateField())),
-        When(~Q(period_to__end=""), continuing_clause="", then=Cast("period_to__end", DateField())),
-    )
 
 
 def _last_day_of_contract(day: date) -> Case:

@@ -54,7 +54,7 @@ def with_cells(rows: QuerySet, day: date, shown: set[str]) -> QuerySet:
     answers = {f"answer_{key}": answer_columns.expression(kind, key) for key in wanted}
     if PERIOD in shown:
         rows = with_current_names(rows, kind, day)
-        fields += [*record_columns.FIELDS[kind.code], *(["linked_until"] if kind is LINKAGE else [])]
+        fields += [*record_columns.FIELDS[kind.code], *(["linked_until", "continuing_clause"] if kind is LINKAGE else [])]
         fields.remove("activity__number")
     return rows.only(*fields).annotate(
         title=_title(kind),
@@ -255,4 +255,6 @@ def _period(row: Row) -> str:
     if kind_of(row) is not LINKAGE:
         return record_columns.shown_period(row)
     first = wareki_dense(row.partner_since or row.linked_on or row.valid_from)
-    return f"{first}〜{wareki_dense(row.linked_until)}" if row.linked_until else f"{first}から"
+    written = None if row.continuing_clause else row.linked_until
+    last = record_columns.overriding_last_day(row, row.linked_until) or written
+    return f"{first}〜{wareki_dense(last)}" if last else f"{first}から"

@@ -26,6 +26,7 @@ from registry.records.models.parts import GROUND_CODES
 from registry.records.proposals import late_filings
 from registry.records.register.current_names import renamed_activity, renamed_partner
 from registry.records.register.hits import state_of
+from registry.records.register.last_days import last_day_of_period
 from registry.records.register.responsible_departments import holder_name, holder_on, provider_name
 from registry.records.sheets.kinds import KINDS, LINKAGE, OUT_OF_PURPOSE, OUTSOURCING, PROVISION, RecordKind
 
@@ -41,12 +42,20 @@ def _council(record: Any) -> str:
     return " ".join(filter(None, parts))
 
 
+def overriding_last_day(record: RecordVersion, written: PartialDate) -> date | None:
+    """Return the day on which the record ends or its partner is replaced, or None if the `written` last day applies."""
+    over: date | None = getattr(record, "turn_ends", None)
+    clause: str = getattr(record, "continuing_clause", "")
+    if over and (clause or over <= (written.end or date.max)):
+        return over - timedelta(days=1)
+    return None
+
+
 def _period(record: Any, began: PartialDate | None = None) -> str:
     """Return the record's period as text, cut short if the record was ended or its partner replaced."""
-    over = getattr(record, "turn_ends", None)
-    if over and over <= (record.period_to.end or date.max):
+    if last_day := overriding_last_day(record, record.period_to):
         first = began or record.period_from or record.continues_from
-        return f"{wareki_dense(first)}〜{wareki_dense(over - timedelta(days=1))}"
+        return f"{wareki_dense(first)}〜{wareki_dense(last_day)}"
     if record.continues_from:
         return f"{wareki_dense(began or record.continues_from)}から"
     goes_on = "（継続）" if getattr(record, "continuing_clause", "") else ""
@@ -180,14 +189,14 @@ _UNKNOWN_IF_BLANK = (
     "volume", "contract_method", "contract_from", "contract_to", "contract_renewal", "clauses_signed_on"
 )  # fmt: skip
 # Neither alone says when a contract ends, so the page names the source of each. URLs and files keep the old name.
-_SOURCED_LABELS = {"期間の末日": "記録票に記載の末日", "契約期間の末日": "契約内容に登録した末日"}
+_SOURCED_LABELS = {"期間の末日": "記録票の末日", "契約期間の末日": "契約内容に登録した末日"}
 
 
 def _extra(kind: RecordKind) -> list[Column]:
     columns = [
         extra_column("現在の所管課", lambda: full_name_of(holder_on(timezone.localdate())), ColumnKind.CHOICE),
         extra_column("開始年度", _first_day(kind), ColumnKind.YEAR),
-        extra_column("期間の末日", "linked_until" if kind is LINKAGE else "period_to", ColumnKind.DATE),
+        extra_column("期間の末日", partial(last_day_of_period, kind), ColumnKind.DATE),
         *answer_columns.columns(kind),
     ]
     if kind.has_grounds:

@@ -69,7 +69,8 @@ def has_same_scope(text: str, other: str) -> bool:
 
     A period that runs up to the day of drafting, as the current fiscal year does, is the same on a later day.
     """
-    (day, conditions), (other_day, other_conditions) = _scope(text), _scope(other)
+    day, conditions = _scope(text)
+    other_day, other_conditions = _scope(other)
     if not (day and other_day):
         return False
     moved_on = [line.replace(f"から{day}まで", f"から{other_day}まで") for line in conditions]
@@ -85,7 +86,8 @@ def _scope(text: str) -> tuple[str, list[str]]:
 
 def _counterpart_lines(change: Change, differences: Sequence[Difference]) -> list[str]:
     """Return the line that names a record's other party, unless the row's own description does."""
-    label, name = change.register.summary_label, change.version.counterpart
+    label = change.register.summary_label
+    name = change.version.counterpart
     is_described = any((part.label, part.after) == (label, name) for part in differences)
     return [f"{label}：{name}"] if name and not is_described else []
 

@@ -7,7 +7,7 @@ from django.db.models.functions import TruncDate
 
 from nerima_core.common import regime
 from registry.file_register.duties import DutyKind
-from registry.file_register.models import FileCount, FilePolicy, PersonalFileVersion
+from registry.file_register.models import FileCount, FilePolicy, PersonalFile, PersonalFileVersion, PublicEntry
 
 
 def with_duty_days(versions: QuerySet, day: date) -> QuerySet:
@@ -26,11 +26,16 @@ def with_duty_days(versions: QuerySet, day: date) -> QuerySet:
     publishing = FilePolicy.objects.filter(publishes_small=True)
     openings = publishing.filter(~Exists(publishing.filter(valid_to=OuterRef("valid_from"))), valid_from__lte=day)
     closings = publishing.filter(~Exists(publishing.filter(valid_from=OuterRef("valid_to"))), valid_to__lte=day)
+    # A file that was never unpublished owed its entry before the abolition too, so an undo does not postpone that.
+    undos = PersonalFile.history.filter(
+        id=OuterRef("file"), action="undo_file_abolition", history_date__date__lte=day
+    ).filter(Exists(PublicEntry.objects.filter(file=OuterRef("id"), removed_on__isnull=False)))
     least = (regime.files_on(day) or regime.FILE_TABLE[0]).minimum_persons
     annotated: QuerySet = versions.annotate(
         outdated_on=Subquery(days.filter(replaces=OuterRef("entry_version"))[:1]),
         classed_on=Subquery(alike[:1]),
         rewritten_on=Subquery(dropped.order_by("history_id").values(day=TruncDate("history_date"))[:1]),
+        restored_on=Subquery(undos.order_by("-history_id").values(day=TruncDate("history_date"))[:1]),
         small_from=_counted_since(Q(highest__lt=least), day),
         large_from=_counted_since(Q(lowest__gte=least), day),
         register_opened_on=Subquery(openings.order_by("-valid_from").values("valid_from")[:1]),
@@ -58,6 +63,8 @@ def duty_arose_on(version: PersonalFileVersion, kind: DutyKind, day: date) -> da
         days = [version.valid_to]
     else:
         days = [facts["classed_on"], facts["small_from"], facts["large_from"], regime.FILE_TABLE[0].first]
+        if kind == DutyKind.PUBLISH:
+            days.append(facts["restored_on"])
         if facts["small_from"]:  # the policy decides whether a small file is published
             days += [facts["register_opened_on"], facts["register_closed_on"]]
     return max(filter(None, days), default=version.valid_from)

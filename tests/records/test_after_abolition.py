@@ -9,14 +9,21 @@ from django.urls import reverse
 from nerima_core.common.wareki import PartialDate, format_date
 from nerima_core.organization.models import Role
 from registry.activities.services import abolish_activity, request_activity_abolition
+from registry.file_register.duties import DutyKind, with_facts
+from registry.file_register.duty_days import duty_arose_on, with_duty_days
 from registry.file_register.models import PersonalFileVersion
+from registry.file_register.services.corrections import correct_personal_file
+from registry.file_register.services.steps import abolish_personal_file
 from registry.filing.plan_changes import services as plan_changes
 from registry.filing.procedure import transitions
+from registry.filing.procedure.corrections import undo_abolition
 from registry.filing.timeline import timeline_of
 from registry.records.contracts.yearly_contracts import contracts_of
 from registry.records.register.services.endings import ending, run_out
+from registry.records.review.checks.running import check_file
+from registry.records.review.services.contradictions import contradictions
 from registry.records.sheets.kinds import OUTSOURCING
-from tests.file_register.factories import registered_file
+from tests.file_register.factories import counted, published, registered_file
 from tests.home.dashboards import tasks
 from tests.organization.factories import person
 from tests.records import factories as made
@@ -25,6 +32,7 @@ from tests.records.test_filings import press
 from tests.records.test_one_change import accept
 from tests.registry.factories import registered_activity
 from tests.visiting import Visitor
+from tests.writes import rolled_back
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
 WHY = "給付の終了"
@@ -109,3 +117,76 @@ def test_the_pages_ask_for_no_end_that_is_filed_and_mark_the_activity_of_a_kept_
     )
     (activities,) = clerk.open(file.get_absolute_url()).root.xpath("//*[@aria-labelledby='h-businesses']")
     assert f"{format_date(NEXT)}から廃止" in activities.text_content()
+
+
+def test_a_decided_proposal_demands_no_correction_after_its_activity_is_abolished(ward):
+    values = {"activity_name": ward.activity.name, "activity_number": "9004-06"}
+    proposal = made.draft(OUTSOURCING, department=ward.own, **values, **made.CONFIRMED)
+    accept(proposal)
+    register(ward, request_activity_abolition(ward.activity, on=TODAY, reason=WHY, actor=ward.clerk))
+    proposal.refresh_from_db()
+    checks, clerk = check_file(proposal), Visitor(ward.clerk)
+    assert (checks.stops, checks.open) == ([], [])
+    assert "?number=1" not in clerk.open(proposal.get_absolute_url()).response.text
+    assert "手続が終了した案件" in clerk.open(reverse("proposal_checks", args=[proposal.pk])).response.text
+    assert contradictions(made.the_record(proposal)) == []  # these would block the correction of a typo
+
+
+@pytest.fixture
+def abolished_file(ward):
+    """Return a published file that was abolished and unpublished by the registration that abolished its activity."""
+    file = registered_file(ward.own, activities=[ward.activity.activity], name="給付のファイル")
+    published(counted(file, "2,000人", file.valid_from), file.valid_from)
+    request = request_activity_abolition(ward.activity, on=TODAY, reason=WHY, actor=ward.clerk)
+    transitions.register(request, on=TODAY, actor=ward.office, publish=True)
+    assert file.file.public_entries.get().removed_on == TODAY
+    return file
+
+
+def test_undoing_an_abolition_restores_and_publishes_the_file_that_was_abolished_with_it(ward, abolished_file):
+    office = Visitor(ward.office)
+    page = office.open(reverse("undo_activity_abolition", args=[ward.activity.pk]))
+    assert all(words in page.response.text for words in ("「給付のファイル」", "再び公表します"))
+    assert "取消しの後も残るもの" not in page.response.text
+    press(office, page, "廃止を取消し", reason="誤りのため")
+    (file,) = PersonalFileVersion.objects.as_of(TODAY)
+    assert (file, file.file.abolished_on, file.file.public_entries.get().removed_on) == (abolished_file, None, None)
+
+
+def test_a_file_stays_abolished_if_only_the_activity_is_restored_or_it_was_abolished_again(ward, abolished_file):
+    why = {"reason": WHY, "actor": ward.office}
+    with rolled_back("alone"):
+        undo_abolition(ward.activity, alone=True, **why)
+        assert not PersonalFileVersion.objects.as_of(TODAY)
+        undo_abolition(abolish_activity(ward.activity, on=TODAY, **why), **why)
+        assert not PersonalFileVersion.objects.as_of(TODAY)
+    abolish_personal_file(undo_abolition(abolished_file, **why), on=TODAY, **why)
+    page = Visitor(ward.office).open(reverse("undo_activity_abolition", args=[ward.activity.pk]))
+    assert "給付のファイル" in page.root.xpath("string(//*[@aria-labelledby='h-remainders'])")
+    undo_abolition(ward.activity, **why)
+    assert not PersonalFileVersion.objects.as_of(TODAY)
+
+
+def test_the_undo_page_says_that_a_file_which_may_not_be_published_stays_unpublished(ward, abolished_file):
+    values, why = {"is_withheld": True, "withholding_reason": "見本の理由"}, {"reason": WHY, "actor": ward.office}
+    abolished_file.refresh_from_db()
+    correct_personal_file(abolished_file, values=values, lock=abolished_file.lock, **why)
+    page = Visitor(ward.office).open(reverse("undo_activity_abolition", args=[ward.activity.pk]))
+    assert "再び公表しません" in page.response.text
+    undo_abolition(ward.activity, **why)
+    assert PersonalFileVersion.objects.as_of(TODAY).get().file.public_entries.get().removed_on == TODAY
+
+
+def test_the_duty_to_publish_again_counts_from_the_undo(ward, abolished_file):
+    undo_abolition(abolished_file, alone=True, reason=WHY, actor=ward.office)
+    version = with_duty_days(with_facts(PersonalFileVersion.objects.as_of(TODAY), TODAY), TODAY).get()
+    assert duty_arose_on(version, DutyKind.PUBLISH, TODAY) == TODAY
+
+
+def test_undoing_an_abolition_links_the_activity_to_a_shared_file_again(ward):
+    both = {ward.activity.activity, registered_activity(ward.own).activity}
+    registered_file(ward.own, activities=list(both))
+    register(ward, request_activity_abolition(ward.activity, on=NEXT, reason=WHY, actor=ward.clerk))
+    assert len(PersonalFileVersion.objects.as_of(NEXT).get().activities) == 1
+    undo_abolition(ward.activity, reason=WHY, actor=ward.office)
+    assert set(PersonalFileVersion.objects.as_of(NEXT).get().activities) == both

@@ -109,8 +109,13 @@ class Files(CustomFieldRegister):
         """
         if plan.is_end:
             super().call_off(plan, write)
-        for one in [plan.version, *self.followers(plan.version)] if plan.follows_end else ():
-            self.set_parts(one, {*one.activities, plan.version.filed_with.activity}, write)
+        if plan.follows_end:
+            self.relink(plan.version, write)
+
+    def relink(self, change: Any, write: WriteContext) -> None:
+        """Link the activity whose abolition `change` was filed with to that change and to every later version."""
+        for version in [change, *self.followers(change)]:
+            self.set_parts(version, {*version.activities, change.filed_with.activity}, write)
 
     def end_again(self, version: Any, day: date, write: WriteContext) -> None:
         if version.valid_from != day:
@@ -196,6 +201,7 @@ def register_effects() -> None:
     undo_effects.register(FILES.undo_registration, _registration_undo_effects)
     undo_effects.register(FILES.undo_abolition, _abolition_undo_effects)
     undo_effects.register(ACTIVITIES.undo_registration, _activity_undo_effects)
+    undo_effects.register(ACTIVITIES.undo_abolition, _activity_abolition_undo_effects)
     row_rewriting.connect(_before_rewrite, sender=PersonalFileVersion)
 
 
@@ -216,7 +222,7 @@ def _registration_undo_effects(version: PersonalFileVersion) -> Iterator[Effect]
 def _abolition_undo_effects(last: PersonalFileVersion) -> Iterator[Effect]:
     """Yield the effect of undoing a file's abolition: restoring the public entry that was removed because of it.
 
-    Yields nothing if the file may not be published today.
+    If the file may not be published today, the effect only says that the entry stays removed.
     """
     file, today = last.file, timezone.localdate()
     entry = file.public_entries.order_by("published_on", "pk").last()
@@ -228,11 +234,40 @@ def _abolition_undo_effects(last: PersonalFileVersion) -> Iterator[Effect]:
     if entry is None or entry.removed_on is None or entry.removed_on < since:
         return
     facts = duties.with_facts(PersonalFileVersion.objects.filter(pk=last.pk), today).get()
-    if not duties.judged(facts, day=today)[0].forbids:
-        text = (
-            f"{entry.get_register_display()}からの消除（{format_date(entry.removed_on)}）を取り消し、再び公表します。"
-        )
+    removal = f"{entry.get_register_display()}からの消除（{format_date(entry.removed_on)}）"
+    if duties.judged(facts, day=today)[0].forbids:
+        yield Effect(f"掲載しないファイルに当たるため、{removal}は残り、再び公表しません。", lambda write: None)
+    else:
+        text = f"{removal}を取り消し、再び公表します。"
         yield Effect(text, partial(validate_and_save, entry, removed_on=None), [entry])
+
+
+def _activity_abolition_undo_effects(last: ActivityVersion) -> Iterator[Effect]:
+    """Yield the effects on the files that were abolished, or lost the activity, together with the activity's abolition.
+
+    A file that was abolished by a step of its own is not restored. The undo's page lists it as a remainder.
+    """
+    trail = ActivityVersion.history.filter(activity=last.activity_id, action="abolish_activity")
+    since = trail.order_by("-history_id").values("history_date")[:1]
+    requests = ActivityVersion.objects.filter(activity=last.activity_id, ends_on__isnull=False)
+    registered = PersonalFileVersion.history.filter(action=FILES.register, history_date__gte=since)
+    keys = set(registered.filter(filed_with__in=requests.values("pk")).values_list("id", flat=True))
+    for part in PersonalFileVersion.objects.filter(pk__in=keys).order_by("pk"):
+        subject = f"個人情報ファイル「{part.name}」："
+        if part.ends_on is None:
+            if part.valid_from and last.activity not in part.activities:
+                yield Effect(f"{subject}「利用する業務」に、この業務を戻します。", partial(FILES.relink, part), [part])
+            continue
+        abolitions = part.file.history.filter(action="abolish_personal_file", history_date__gte=since)
+        if part.file.abolished_on and abolitions.count() == 1:
+            file = FILES.last(part)
+            effects = corrections.abolition_effects(FILES, file)
+            rows = [part, file, file.file, *(row for effect in effects for row in effect.rows)]
+            yield Effect(subject + "".join(effect.text for effect in effects), partial(_undo_abolition, file), rows)
+
+
+def _undo_abolition(last: PersonalFileVersion, write: WriteContext) -> None:
+    corrections.undo_abolition(last, reason=write.reason, actor=write.actor)
 
 
 def _activity_undo_effects(version: ActivityVersion) -> Iterator[Effect]:

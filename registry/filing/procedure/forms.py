@@ -115,5 +115,5 @@ class UndoAbolitionForm(UndoForm):
     alone = forms.BooleanField(
         label="廃止のみを取り消す",
         required=False,
-        help_text="選択すると、「取消しの影響」にある他の変更を行いません。「取消しの後も残るもの」は、選択しなくても戻りません。",
+        help_text="選択すると、「取消しの影響」にある他の変更を行いません。",
     )

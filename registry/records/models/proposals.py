@@ -137,6 +137,11 @@ class Proposal(CountedSaves, DepartmentScoped, TrackedModel, HasPage):
             self.department, self.transferred_to = self.transferred_to, None
         super().save(*args, **kwargs)
 
+    @property
+    def is_closed(self) -> bool:
+        """Whether the procedure is over: the proposal was decided, withdrawn or imported."""
+        return self.status not in UNDECIDED
+
     def parents_to_lock(self) -> QuerySet[Activity]:
         sheets = [kind.model.objects.filter(proposal=self.pk).order_by().values("activity") for kind in _KINDS.values()]
         return Activity.objects.filter(pk__in=sheets[0].union(*sheets[1:]).order_by())

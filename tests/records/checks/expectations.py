@@ -6,6 +6,7 @@ What a rule that reads the text cannot say as the list does is named with its re
 from nerima_core.organization import demo
 from registry.records.models import Proposal
 from registry.records.review.checks.running import Checks, check_file
+from registry.records.states import Status
 
 # Key of the file → what is expected.
 EXPECTED = {
@@ -50,9 +51,13 @@ BEYOND = {
 
 
 def checks_of(ward: str, key: str) -> Checks:
-    """The checks of a file of a demo ward, which is loaded."""
+    """Return the checks of a loaded demo ward's proposal as if it were still a draft, since a closed one skips most."""
     (title,) = (item["title"] for item in demo.read_ward(ward)["proposals"] if item["key"] == key)
-    return check_file(Proposal.objects.get(title=title))
+    proposal = Proposal.objects.get(title=title)
+    records = proposal.records()
+    for row in (proposal, *records):
+        row.status = Status.DRAFT
+    return check_file(proposal, records)
 
 
 def is_asked_what_the_council_asked(checks: Checks, key: str) -> None:

@@ -4,13 +4,17 @@ from datetime import date
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
+from nerima_core.common.wareki import PartialDate
 from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import SYSTEM
 from nerima_core.organization.models import Role
-from registry.activities.services import abolish_activity
+from registry.activities.services import abolish_activity, register_activity
+from registry.filing.procedure.transitions import send_back
 from registry.records.proposals.services import drafting
-from registry.records.proposals.services.steps import request_approval
+from registry.records.proposals.services.settling import accept_proposal
+from registry.records.proposals.services.steps import approve_proposal, request_approval
 from registry.records.review.checks import RULES, Level
 from registry.records.review.checks.running import check_file
 from registry.records.sheets.kinds import OUT_OF_PURPOSE, PROVISION
@@ -19,7 +23,7 @@ from tests.printing.papers import fold
 from tests.records.checks.passages import excerpts
 from tests.records.factories import UNDER_THE_ACT, draft, edited, section, the_record
 from tests.records.paper_factories import TEXTS, paper_draft
-from tests.registry.factories import registered_activity
+from tests.registry.factories import registered_activity, submitted_activity
 from tests.writes import refused, rolled_back
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("module_layouts")]
@@ -96,6 +100,23 @@ def test_the_business_is_registered_and_in_force_on_the_first_day():
         with rolled_back(values):
             (line,) = lines(edited(record, **values).proposal, "F6")
             assert words in line
+
+
+def test_an_activity_that_is_submitted_for_the_first_day_is_no_warning_but_is_registered_first():
+    version = submitted_activity(started_on=PartialDate.of(date(2024, 4, 1)))
+    given = {"activity": version.activity, "activity_name": version.name, "department": version.department}
+    (line,) = lines(draft(linked_on="令和6年3月", **given), "F6")
+    assert "効力がありません" in line
+    proposal = draft(linked_on="令和6年4月", **given)
+    assert lines(proposal, "F6") == []
+    proposal = approve_proposal(request_approval(proposal, actor=SYSTEM), actor=SYSTEM, on=timezone.localdate())
+    with refused(DomainError, "先に業務を登録"):
+        accept_proposal(proposal, actor=SYSTEM)
+    with rolled_back("registered from a later day"):
+        register_activity(version, on=date(2024, 5, 1), actor=SYSTEM)
+        assert "効力がありません" in lines(proposal, "F6")[0]
+    send_back(version, reason="再検討", actor=person(Role.OFFICE))
+    assert "効力がありません" in lines(proposal, "F6")[0]
 
 
 def test_the_business_that_provides_is_registered_too():

@@ -116,8 +116,9 @@ def _bulk_ends(last: Any) -> list[Proposal]:
     `last` is the activity's last version. Withdrawn, rejected and cancelled ends are ignored. So is a decided end that
     was drafted before the day the abolition was entered, if it ends its record earlier than the activity.
     """
-    entered = last.history.filter(action="abolish_activity").order_by("history_id").last()
-    since = timezone.localdate(entered.history_date) if entered else date.max
+    abolitions = last.history.filter(action="abolish_activity").order_by("history_id")
+    entered = abolitions.values_list("history_date", flat=True).last()
+    since = timezone.localdate(entered) if entered else date.max
     found = set()
     for kind in KINDS.values():
         filed = kind.model.history.filter(activity=last.activity_id, action="end_activity_records")

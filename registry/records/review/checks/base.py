@@ -86,6 +86,9 @@ class Rule:
 
     def asks(self, reading: Reading) -> bool:
         """Whether the file has anything that the rule is about."""
+        # Nothing in a closed proposal can be edited or answered. 台帳の点検 reports what no longer fits the registers.
+        if reading.proposal.is_closed and self.level is not Level.HINT:
+            return False
         if self.level is not Level.STOP and reading.only_ends and not self.reads_ends:
             return False
         if self.reads_papers:

@@ -6,13 +6,14 @@ is only gathered, so that a clerk sees it before the step refuses.
 
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
+from datetime import date
 
 from nerima_core.common.row_fields import date_in
 from nerima_core.common.wareki import format_date
 from nerima_core.history.errors import DomainError
 from registry.activities.consistency.relation_types import quoted
 from registry.activities.models import ActivityVersion
-from registry.filing.states import UNDECIDED
+from registry.filing.states import HANDED_ON, UNDECIDED
 from registry.records.interview.linked_contracts import outlasting_linkages
 from registry.records.models import ActGround, Ground, OutOfPurposeUseVersion, RecordVersion
 from registry.records.models.parts import WithPeriod
@@ -56,7 +57,7 @@ def _has_paper(reading: Reading) -> bool:
 
 def _contradictory(reading: Reading) -> Finding | None:
     """Only of whole sheets: of half a sheet the dates would be asked that are not there yet."""
-    whole = [record for record in reading.records if not missing_labels(record)]
+    whole = [record for record in reading.records if not record.has_effect and not missing_labels(record)]
     spots = (Spot(one, words, field_of_problem(one, words)) for one in whole for words in contradictions(one))
     return _of_spots(spots, sheet_name)
 
@@ -91,7 +92,10 @@ def _remarked(reading: Reading) -> Finding | None:
 
 def _registered(reading: Reading) -> Finding | None:
     """業務登録: it is there, is in force on the first day, and bears the name on the sheet."""
-    sides = [side for record in reading.records for side in _sides(record)]
+    # The sheets that a change replaces are in force too, but are read to find the warnings that it inherits.
+    own = reading.proposal.pk
+    records = [record for record in reading.records if not record.has_effect or record.proposal_id != own]
+    sides = [side for record in records for side in _sides(record)]
     return _of_spots(
         Spot(side.record, line, side.field) for side in sides for line in _of_activity(side, reading.registered)
     )
@@ -164,6 +168,12 @@ def _started_for(side: _Business) -> ActivityVersion | None:
     return next((version for version in versions if folded(version.name) == folded(side.name)), None)
 
 
+def _submitted_for(activity: int, day: date) -> list[ActivityVersion]:
+    """Return the activity's first registration if it is submitted and asks to start by `day`."""
+    versions = ActivityVersion.objects.filter(activity=activity, status__in=HANDED_ON, replaces=None)
+    return [version for version in versions if (version.started_on.start or date.max) <= day]
+
+
 def _of_activity(side: _Business, registered: dict[int, list[ActivityVersion]]) -> Iterator[str]:
     if side.activity_id is None:
         if number := side.number.strip():
@@ -179,6 +189,8 @@ def _of_activity(side: _Business, registered: dict[int, list[ActivityVersion]]) 
     first, end = kind_of(side.record).period(side.record)
     versions = registered.get(side.activity_id, [])
     standing = versions if first is None else [version for version in versions if version.in_force(first)]
+    if not versions and first and side.is_own:  # `accept_proposal` waits for the registration of this side only
+        standing = _submitted_for(side.activity_id, first)
     if not standing:
         when = f"効力発生日（{format_date(first)}）に" if first else ""
         yield f"{side.words}は、{when}効力がありません。"

@@ -15,7 +15,14 @@ from registry.records.models.grounds import CURRENT_GROUNDS, NumberData
 from registry.records.proposals.services.errors import ChangeTooEarly, SamePairInForce
 from registry.records.register.same_parties import known_to_differ
 from registry.records.register.services.revisions import UNTOUCHED, is_untouched
-from registry.records.register.services.validity import end_problems, require_later, require_none_of, require_room
+from registry.records.register.services.validity import (
+    earlier,
+    end_problems,
+    ended_on,
+    require_later,
+    require_none_of,
+    require_room,
+)
 from registry.records.sheets.kinds import is_judged_by_act, kind_of
 from registry.records.sheets.kinds.base import OTHERS
 from registry.records.sheets.legal_grounds import allowed_families, foreign_problems, ground_problems
@@ -81,7 +88,7 @@ def _of_the_business(record: RecordVersion) -> Iterator[str]:
         if versions.exists() and not versions.filter(still).exists():
             yield f"業務「{name}」は、この記録の開始日より前に廃止されています。"
         elif (over := _abolished_on(versions)) is not None:
-            _, end = kind_of(record).period(record)
+            end = earlier(kind_of(record).period(record)[1], ended_on(record) if record.valid_from else None)
             if over <= timezone.localdate() and (end is None or end > over):
                 day = format_date(over - timedelta(days=1))
                 yield f"業務「{name}」は{day}で廃止されています。期間の末日を、その日までにしてください。"

@@ -54,7 +54,10 @@ def with_cells(rows: QuerySet, day: date, shown: set[str]) -> QuerySet:
     answers = {f"answer_{key}": answer_columns.expression(kind, key) for key in wanted}
     if PERIOD in shown:
         rows = with_current_names(rows, kind, day)
-        fields += [*record_columns.FIELDS[kind.code], *(["linked_until", "continuing_clause"] if kind is LINKAGE else [])]
+        fields += [
+            *record_columns.FIELDS[kind.code],
+            *(["linked_until", "continuing_clause"] if kind is LINKAGE else []),
+        ]
         fields.remove("activity__number")
     return rows.only(*fields).annotate(
         title=_title(kind),

@@ -32,6 +32,7 @@ from incidents.models import (
     YearlyTable,
 )
 from incidents.models.choices import SubcontractConsent
+from incidents.models.statements import LEAK_REPORTS
 from incidents.publication.publishing import overtaken, periods, policy_on, suggestion, unpublished
 from incidents.simple_cases.conditions import looks_plain
 from nerima_core.common.publication import awaits_upload
@@ -99,7 +100,8 @@ class OwnIncidents(Incidents):
         events, measures = (one.objects.in_use().filter(incident=OuterRef("pk")) for one in (TimelineEvent, Measure))
         answers = DutyAnswer.objects.filter(incident=OuterRef("pk"))
         rows = rows.annotate(may_be_reportable=~Exists(answers) | Exists(answers.exclude(reply=DutyReply.NO)))
-        rows = with_awaited_facts(rows)
+        reports = Statement.objects.sent().filter(incident=OuterRef("pk"), kind__in=LEAK_REPORTS)
+        rows = with_awaited_facts(rows.annotate(has_sent_report=Exists(reports)))
         cases = super().read(rows.annotate(has_events=Exists(events), has_measures=Exists(measures)))
         shared_duties(self, [case for case in cases if case.status == IncidentStatus.REPORTED and case.cause])
         return cases
@@ -116,8 +118,9 @@ class OwnIncidents(Incidents):
             # the office needs it for the prompt report (速報)
             target = row.filed_on and row.filed_on + timedelta(days=1)
             url = reverse("edit_timeline", args=[row.pk])
-            detail = f"{task.detail}　国への報告が必要になると、その期限が短いため急ぎます"
-            return replace(task, detail=detail, step_url=url, target=target, priority=Priority.PROMPT)
+            if not row.has_sent_report:
+                task = replace(task, detail=f"{task.detail}　国への報告が必要になると、その期限が短いため急ぎます")
+            return replace(task, step_url=url, target=target, priority=Priority.PROMPT)
         if awaited:
             url = reverse("send_new_facts", args=[row.pk])
             task = replace(task, verb="事故の調査の結果を報告する", button="報告", step_url=url)

@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from incidents.cases.services.reporting import cancel_incident
 from incidents.duties.standing import duties_of
+from incidents.models import StatementKind
 from incidents.timeline.chronicle_reading import Line
 from incidents.timeline.services import edit_timeline, send_new_facts
 from nerima_core.common.wareki import PartialDate, format_date
@@ -18,7 +19,7 @@ from nerima_privacy.bench.visitors import Visitor
 from tests.client import Client
 from tests.home import dashboards
 from tests.home.dashboards import days_left
-from tests.incidents.factories import answered, known, reported
+from tests.incidents.factories import answered, known, reported, sent
 from tests.organization.factories import DepartmentFactory, person
 from tests.reverses.running import clock
 
@@ -102,6 +103,17 @@ def test_a_department_is_asked_for_the_fact_that_the_judgement_waits_for():
     assert task.target == duties_of(incident, today).awaited[0].last
     send_new_facts(incident, found_on=today, text="14人でした。", on=today, actor=clerk)
     assert [task.verb for task in dashboards.tasks(clerk, "own_incidents")] == ["再発防止策を入力する"]
+
+
+def test_the_timeline_is_urged_for_the_report_only_until_one_has_gone():
+    mine = DepartmentFactory()
+    clerk, today = person(Role.CLERK, mine), timezone.localdate()
+    incident = answered(known(text(days_ago(1)), department=mine), today, rule43_1="yes")
+    (before,) = dashboards.tasks(clerk, "own_incidents")
+    sent(incident, StatementKind.PROMPT, today, "act")
+    (after,) = dashboards.tasks(clerk, "own_incidents")
+    assert ("急ぎます" in before.detail, "急ぎます" in after.detail) == (True, False)
+    assert after.verb == "事故の経緯を入力する"
 
 
 def test_the_first_page_asks_the_same_for_many_cases_as_for_one():

@@ -26,7 +26,9 @@ def reported_lines(facts: Facts) -> list[str]:
     if groups.total and not (groups.is_outnumbered or groups.is_unsure):
         # If the total is only an upper bound, the number remaining is unknown.
         remaining = [] if groups.bound else groups.remaining_words("名")
-        lines.append("本人通知の状況：" + "、".join([groups.notified_words("名"), *remaining]))
+        # The rows above count everybody who was notified, so they exceed the totals by these persons.
+        dropped = f"（このほか、通知後に対象外と判明した者{groups.dropped:,}名）" if groups.dropped else ""
+        lines.append("本人通知の状況：" + "、".join([groups.notified_words("名"), *remaining]) + dropped)
     elif groups.is_unsure and groups.owed:
         lines.append("本人通知の状況：未通知の本人あり（人数は未確定）")
     if groups.unaffected:

@@ -36,7 +36,10 @@ from tests.tasks.ownership import of_apps, ownerless
 # The sections that quote the law, or give the municipality's address and telephone number.
 SET_WORDS = ("lead", "basis", "heads", "reporter", "where", "contact")
 DAY = re.compile(r"(?:令和(?P<year>\d+)年)?(?P<month>\d+)月(?P<day>\d+)日")
-NUMBER = re.compile(r"(?:(?P<sum>通知済み)|(?P<rest>不達|通知しない|未通知))?(?P<number>\d[\d,]*)(?P<unit>名分|.?)")
+NUMBER = re.compile(
+    r"(?:(?P<sum>通知済み)|(?P<rest>不達|通知しない|未通知)|(?P<dropped>対象外と判明した者))?"
+    r"(?P<number>\d[\d,]*)(?P<unit>名分|.?)"
+)
 OWED_AGAIN = re.compile(r"（うち追加の内容が未通知([\d,]+)名）")
 # Articles, the numbers of a list, and what `complete` types.
 NO_FIGURE = re.compile(r"第\d+[条項号](の\d+)?|（\d+）|03-0000-0000|6練総情")
@@ -183,7 +186,7 @@ class IncidentInvariants(RereadingInvariants):
     def is_entered(self, found):
         memory = self.memory
         number = number_of(found["number"])
-        if found["sum"]:
+        if found["sum"] or found["dropped"]:
             calls = [one.persons for one in memory.contacts.values() if is_notice(one)]
             return number <= sum(calls) + sum(persons for _, persons, _ in memory.notices.values())
         if found["rest"]:

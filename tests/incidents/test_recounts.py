@@ -42,7 +42,8 @@ def test_an_added_group_is_owed_in_full_and_the_report_says_so(office):
     assert "未通知の本人（312人）" in office.get(url).text
     assert post(office, url, **SENT).status_code == 303
     said = reported(incident)
-    assert ("本人（2,100名）" in said, "本人（312名）" in said, said.endswith("通知済み2,397名")) == (True, True, True)
+    assert ("本人（2,100名）" in said, "本人（312名）" in said) == (True, True)
+    assert said.endswith("通知済み2,397名（このほか、通知後に対象外と判明した者15名）")
 
 
 def test_an_added_group_is_owed_although_the_total_fell():

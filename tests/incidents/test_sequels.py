@@ -79,7 +79,7 @@ def test_a_further_letter_is_offered_for_all_who_were_told_before_the_count_fell
     issued(sequel, TODAY, records_telling=True, means="letter", reach="told", persons=14)
     told = texts(draft(incident, FINAL))["person_response"]
     assert "通知済みの本人（14名）" in told
-    assert told.endswith("通知済み12名")
+    assert told.endswith("通知済み12名（このほか、通知後に対象外と判明した者2名）")
     assert owed() == []
 
 
@@ -154,6 +154,7 @@ def test_the_corrected_number_of_a_letter_is_the_reports_too_and_tells_nobody_of
     save(people[0], reverse("edit_telling", args=[incident.pk, Telling.objects.get().pk]), persons="83")
     told = texts(draft(incident, FINAL))["person_response"]
     assert ("本人（83名）" in told, "通知済み83名" in told, "84" in told) == (True, True, False)
+    assert "対象外" not in told
     confirmed(incident)
     assert owed() == ["persons"]
 

@@ -15,6 +15,7 @@ class IncidentsConfig(AppConfig):
         from incidents.importing.resources import register_resource
         from incidents.keeping import register_purposes
         from incidents.models import Incident, LeakPolicy
+        from incidents.publication.publishing import CORRECTED
         from incidents.publication.sheets import register_yearly_table
         from incidents.search import register_documents
         from incidents.shares import register_shares
@@ -23,12 +24,14 @@ class IncidentsConfig(AppConfig):
         from incidents.statements.sheets import register_statements
         from incidents.upgrading import after_migrate
         from nerima_core.dispatches import kinds
+        from nerima_core.history import actions
         from nerima_core.history.rechecks import comparisons
         from nerima_core.web.templatetags.components import RELATED_PANELS
         from registry.activities.count_columns import register_count
         from registry.file_register import ordinance_categories
         from registry.records.demo.parts import register_part
 
+        actions.register(CORRECTED, "事故の公表内容の訂正", effect=actions.Effect.SAVE)
         register_count("事故", Incident.objects.as_of, "view_incident")
         for part in (
             "incidents.demo.demo.load_incidents",

@@ -49,7 +49,7 @@ def _is_empty_edit(entry: HistoryEntry) -> bool:
 def _for_display(entry: HistoryEntry) -> HistoryEntry:
     """Return the history entry adjusted for display, without duplicate subjects or incidental changes of position.
 
-    The same action decides a publication and later corrects it, so a correction gets its own label.
+    Earlier releases stored a correction under the action that decides a publication, so it gets its own label here.
     """
     if entry.action == "decide_publication" and entry.typed_reason and getattr(entry.before, "published_on", None):
         entry = replace(entry, action_label="事故の公表内容の訂正")

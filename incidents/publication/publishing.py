@@ -17,6 +17,7 @@ from nerima_core.common.request_cache import request_cached
 PUBLISHING = (Publication.AT_ONCE, Publication.BATCH)
 HELD = "held"  # a choice of the form only: it is stored as withheld, with a day
 UPDATED = "publish_incident"  # the trail's action for news on a public page that corrects nothing
+CORRECTED = "correct_publication"  # the trail's action for a correction, which `decide_publication` authorizes
 _HANDLED = (IncidentStatus.OPEN, IncidentStatus.CLOSED)
 _PERIODS_SHOWN = 6
 

@@ -7,7 +7,7 @@ from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
 from incidents.models import Incident, Statement, StatementKind, StatementSection
 from incidents.publication.postings import posted_releases
-from incidents.publication.publishing import UPDATED
+from incidents.publication.publishing import CORRECTED, UPDATED
 
 _CORRECTION = "訂正"
 _UPDATE = "更新"
@@ -19,7 +19,8 @@ def of(incidents: QuerySet[Incident]) -> list[tuple[date, int, str]]:
     versions = Incident.history.filter(id__in=incidents.exclude(corrected_on=None).values("pk"))
     written = set(versions.exclude(corrected_on=None).order_by().values_list("corrected_on", "id", "action").distinct())
     updated = {(day, key) for day, key, action in written if action == UPDATED}
-    updated -= {(day, key) for day, key, action in written if action == "decide_publication"}
+    # Earlier releases stored a correction under the action of the decision.
+    updated -= {(day, key) for day, key, action in written if action in (CORRECTED, "decide_publication")}
     days = {(day, key, _UPDATE if (day, key) in updated else _CORRECTION) for day, key, _action in written}
     for day, key, what, version in _release_revisions(incidents):
         if version:  # a press release and its accompanying page update are one news item

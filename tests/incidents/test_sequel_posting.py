@@ -93,6 +93,9 @@ def test_a_correction_of_the_page_keeps_the_first_release_under_its_posted_seque
         assert "先に続報を掲載" in client.get(url).text
         assert client.post(url, boxes(client, url) | {"reason": "再集計のため"}).status_code == 303
     assert ReleasePosting.objects.filter(is_removed=False).count() == stay
+    assert Incident.history.latest("history_id").action_label == "事故の公表内容の訂正"
+    history = sequel.incident.get_absolute_url() + "?tab=history"
+    assert "事故の公表方法の決定" not in DeskUser(officer).client.get(history).text
 
 
 def test_a_posted_release_that_alone_reads_otherwise_is_a_task_until_it_is_replaced_or_taken_down(officer):

@@ -7,6 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from councils.minutes.services.minutes_corrections import republish_minutes
+from incidents.publication.publishing import CORRECTED
 from nerima_core.common import publication
 from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import SYSTEM
@@ -64,7 +65,7 @@ def publish_on_its_page(office):
 
 
 def test_every_declared_step_is_an_action():
-    assert AFFECTING_THE_SITE - RULES.keys() == set()
+    assert AFFECTING_THE_SITE - RULES.keys() == {CORRECTED}  # it is written under the rule of another action
 
 
 def test_a_municipality_that_publishes_from_this_server_hears_nothing_of_it(office, django_assert_num_queries):

@@ -10,7 +10,7 @@ from incidents.public_explanation.audience_texts import PUBLIC, differences
 from incidents.public_explanation.services import put_on_page
 from incidents.public_explanation.status import explanation_status
 from incidents.public_explanation.versions import UNDER_INVESTIGATION, PublicExplanation
-from incidents.publication.publishing import UPDATED
+from incidents.publication.publishing import CORRECTED, UPDATED
 from nerima_core.history import side_effects
 from nerima_core.history.write_context import Actor
 
@@ -42,7 +42,7 @@ def update_summaries(release: Statement, *, on: date, actor: Actor) -> None:
             continue
         if not differences(PublicExplanation.of(page), PublicExplanation.of(version), PUBLIC):
             continue
-        action = UPDATED if is_update(page, version) else "decide_publication"
+        action = UPDATED if is_update(page, version) else CORRECTED
         put_on_page(version, actor=actor, action=action)
         incident.check_lock(incident.lock)  # bump the lock, so that anyone editing the incident sees the change
         incident.store_as(actor, action=action, corrected_on=on)

@@ -16,6 +16,7 @@ from incidents.public_explanation.services import put_on_page
 from incidents.public_explanation.status import explanation_status, require_explanation
 from incidents.public_explanation.versions import PublicExplanation
 from incidents.publication.publishing import (
+    CORRECTED,
     UPDATED,
     Period,
     is_published,
@@ -108,9 +109,9 @@ def _correct(incident: Incident, published_on: date | None, on: date, actor: Act
         _set_day(incident, published_on, on)
     keeps_day = is_same_day(former_day, incident.published_on)
     if not page_changes(incident) and keeps_day:
-        return "decide_publication"
+        return CORRECTED
     page = explanation_status(incident).page
-    action = UPDATED if page is not None and keeps_day and is_update(page, version) else "decide_publication"
+    action = UPDATED if page is not None and keeps_day and is_update(page, version) else CORRECTED
     incident.corrected_on = on
     take_down_outdated(outdated_papers(incident), reason="事故の公表内容の訂正", actor=actor)
     put_on_page(version, actor=actor, action=action)

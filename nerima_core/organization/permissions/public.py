@@ -31,7 +31,7 @@ AFFECTING_THE_SITE = PUBLISHING | {
     "correct_activity", "correct_collecting_forms", "correct_activity_day", "correct_activity_abolition",
     "undo_activity_abolition", "update_entries", "undo_entry_update", "correct_entry_days",
     "return_minutes", "edit_correction_note", "cancel_incident", "undo_incident_cancellation", "edit_yearly_table",
-    "issue_annual_report", "edit_reference", "decide_publication", "take_down_release",
+    "issue_annual_report", "edit_reference", "decide_publication", "correct_publication", "take_down_release",
     "publish_assessment", "drop_assessment", "remove_assessment_sheet", "end_assessed_work",
 }  # fmt: skip
 

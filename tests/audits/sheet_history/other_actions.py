@@ -7,8 +7,8 @@ _NAMES = """
     close_inquiry close_survey comment_on_proposal complete_activity_transfer complete_record
     confirm_data_categories confirm_provision correct_activity correct_activity_abolition correct_activity_day
     correct_collecting_forms correct_entry_days correct_file_abolition correct_file_count correct_file_day
-    correct_file_entry correct_paper correct_personal_file correct_record correct_supervision count_personal_file
-    create_paper create_partner decide_proposal discard_buffer discard_buffer_of_activity
+    correct_file_entry correct_paper correct_personal_file correct_publication correct_record correct_supervision
+    count_personal_file create_paper create_partner decide_proposal discard_buffer discard_buffer_of_activity
     discard_buffer_of_personal_file discard_paper_buffer dismiss_misfit drop_orphan edit_attachment edit_checklist
     edit_paper edit_partner end_activity_records end_record explain_late_filing follow_move fulfil_conditions
     keep_paper lapse_approval lapse_plan_change link_activity link_file_activity migrate_record move_day

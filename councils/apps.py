@@ -32,6 +32,7 @@ class CouncilsConfig(AppConfig):
         from councils.minutes.pdf_storage import register_printing
         from councils.minutes.sheets import register_minutes
         from councils.papers.distributing import register_work
+        from councils.papers.enclosures import awaiting_packet
         from councils.papers.missing_papers import coming_items_without_paper
         from councils.papers.packet import register_packet
         from councils.papers.sheets import MEETING_PAPER_SHEET
@@ -55,6 +56,7 @@ class CouncilsConfig(AppConfig):
         sheets.register(AMENDMENT_SHEET)
         register_convocation()
         kinds.register(Convocations(), PublishedMinutes(), CouncilLetters())
+        kinds.ENCLOSURES.append(awaiting_packet)
         register_letters()
         sheets.register(MEETING_PAPER_SHEET)
         register_minutes()

@@ -3,16 +3,16 @@
 from collections.abc import Collection, Iterator
 from datetime import date
 
-from django.db.models import Case, QuerySet, Value, When
+from django.db.models import Case, Value, When
 
 from councils.letters import blockers, letter_texts, queries
 from councils.letters.services import drafts, issuance
 from councils.letters.steps import next_url
-from councils.models import CouncilLetter, Distribution, LetterKind, MeetingPaper, MeetingStatus
+from councils.models import CouncilLetter
 from nerima_core.common.wareki import format_date
 from nerima_core.dispatches.kinds import Description, LayoutUse, Options, PaperKind, finished_page
 from nerima_core.dispatches.layout_omissions import sheet_use
-from nerima_core.dispatches.models import COUNCIL, Approval, Dispatch, Status, Way
+from nerima_core.dispatches.models import COUNCIL, Dispatch, Way
 from nerima_core.dispatches.services.locks import dispatch_for_draft
 from nerima_core.files.gate.queries import flagged_files
 from nerima_core.history.errors import DomainError
@@ -104,18 +104,6 @@ class CouncilLetters(PaperKind):
 
     def on_cancelled(self, dispatch: Dispatch, on: date, actor: Actor) -> None:
         issuance.propagate_letter_change(self.get(dispatch.row), "は、取り消されました。", on, actor)
-
-    def held_back(self) -> QuerySet[CouncilLetter]:
-        """Return the unsent consultation letters (諮問書) that will go out with a meeting packet that is still to be
-        sent.
-        """
-        sent = Distribution.objects.filter(paper=None, distributed_on__isnull=False).values("meeting")
-        ahead = [MeetingStatus.PREPARING, MeetingStatus.CONVENED]
-        papers = MeetingPaper.objects.filter(is_removed=False, file__isnull=False, meeting__status__in=ahead)
-        digests = papers.exclude(meeting__in=sent).values("file__digest")
-        unsent = Dispatch.objects.filter(kind=self.code, status=Status.ISSUED, returns=[])
-        keys = unsent.exclude(approval=Approval.OWED).values("row")
-        return CouncilLetter.objects.filter(kind=LetterKind.CONSULTATION, file__digest__in=digests, pk__in=keys)
 
     def marks(self, keys: Collection[int]) -> dict[int, str]:
         mark = Case(When(queries.is_off_the_agenda(), then=Value("次第から削除")), default=Value("要訂正"))

@@ -20,6 +20,8 @@ from nerima_core.organization.models import User
 from nerima_core.printing import sheets
 
 Options = Mapping[str, Any]  # JSON values that are entered on the issue page and printed on the document
+# Each function returns the dispatches that another app will send inside its own mailing, so they get no "send" task.
+ENCLOSURES: list[Callable[[], QuerySet[Dispatch]]] = []
 
 
 @dataclass(frozen=True)

@@ -98,6 +98,8 @@ class PapersToSend(Dispatches):
         rows = super().rows()
         for kind in kinds.every():
             rows = rows.exclude(kind=kind.code, row__in=kind.held_back().values("pk"))
+        for enclosures in kinds.ENCLOSURES:
+            rows = rows.exclude(pk__in=enclosures().values("pk"))
         return rows
 
     def own_rows(self) -> QuerySet:

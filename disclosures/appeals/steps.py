@@ -306,7 +306,8 @@ def _new_decision(progress: RequestProgress, appeal: Appeal) -> Iterator[Step]:
     """
     if appeal.outcome is None or not overturns(appeal):
         return
-    title, subjects = NEW_NOTICE, progress.subjects(LetterKind.DECISION, appeal=appeal)
+    title = NEW_NOTICE
+    subjects = progress.subjects(LetterKind.DECISION, appeal=appeal)
     is_barred = why_barred(progress.case, LetterKind.DECISION)
     is_owed = not is_barred and progress.case.appeals.filter(not_carried_out(), pk=appeal.pk).exists()
     status = PaperStatus.DRAFT if is_owed else PaperStatus.ISSUED

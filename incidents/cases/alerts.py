@@ -50,8 +50,8 @@ def alert_added_departments(incident: Incident, added: Iterable[IncidentDepartme
     """Notify the staff and heads of the departments that were added to an incident, which may know nothing of it."""
     text = mailable(f"事故（{incident.outside_name}）の所管課に追加されました。内容を直ちに確認してください。")
     departments = [share.department for share in added if share.department]
-    staff = dict.fromkeys(user for one in departments for user in holders([Role.CLERK, Role.HEAD], on, one))
-    for user in (one for one in staff if one != actor):
+    staff = dict.fromkeys(user for section in departments for user in holders([Role.CLERK, Role.HEAD], on, section))
+    for user in (member for member in staff if member != actor):
         tell(user, text, incident.get_absolute_url())
 
 

@@ -104,9 +104,9 @@ def incidents_panel(user: User, subject: object) -> str:
     if not rows.exists():  # mostly so, and an incident's columns are many
         return ""
     found = list(rows.select_related("partner").order_by("-occurred_on__start", "-pk"))
-    unlinked = [one for one in found if is_contract and one.outsourcing_id != subject.outsourcing_id]
-    own = without_other_companies([one for one in found if one not in unlinked], subject)
-    possible = [one for one in unlinked if may_concern(one, subject)]
+    unlinked = [incident for incident in found if is_contract and incident.outsourcing_id != subject.outsourcing_id]
+    own = without_other_companies([incident for incident in found if incident not in unlinked], subject)
+    possible = [incident for incident in unlinked if may_concern(incident, subject)]
     return render_to_string("incidents/_related.html", {"incidents": own + possible, "possible": possible})
 
 

@@ -195,7 +195,8 @@ def _apply_entries(
     entries: Sequence[Coverage], now: Coverage, laws: Collection[Law], totals: Sequence[int]
 ) -> NoticeGroups:
     """Return the groups after all `entries`, and after each change of the count between them and up to `now`."""
-    groups, last = NoticeGroups(), Coverage()
+    groups = NoticeGroups()
+    last = Coverage()
     is_numbered = any(entry.reach == EXCUSED and entry.recipients for entry in entries)
     for entry in entries:
         # An entry covers at most the persons counted at its time. If it used another unit that has not grown since, it
@@ -217,10 +218,12 @@ def _apply_recount(groups: NoticeGroups, before: Coverage, after: Coverage, tota
 
     Otherwise the notices to the removed persons would count for the new ones.
     """
-    old, new = before.part_sizes, after.part_sizes
+    old = before.part_sizes
+    new = after.part_sizes
     if not (old and new and groups.handled):
         return groups
-    then, total = sum(old.values()), sum(new.values())
+    then = sum(old.values())
+    total = sum(new.values())
     joined = newcomers(old, new)
     # A count that fell and then rose may be a corrected mistake, or other persons.
     has_dipped = len(new) == 1 and lowest_between(totals, then, total) < min(groups.handled, then, total)

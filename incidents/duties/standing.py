@@ -295,7 +295,8 @@ def duties_of_all(incidents: Sequence[Incident], day: date) -> list[Duties]:
     quantities = Quantity.objects.filter(incident__in=numbers)
     # Few cases have tellings that count, so the figures say whether to query for them.
     ever = list(quantities.annotate(is_told=Exists(counted.filter(incident=OuterRef("incident")))))
-    figures, all_figures = _by_case(row for row in ever if not row.is_removed), _by_case(ever)
+    figures = _by_case(row for row in ever if not row.is_removed)
+    all_figures = _by_case(ever)
     told = [one for one in numbers if (figures[one][0].is_told if one in figures else one in answers)]
     tellings = list(counted.filter(incident__in=told))
     options = Dispatch.objects.filter(kind=Statement.PAPER_KIND, row=OuterRef("pk")).values("options")[:1]
@@ -311,7 +312,8 @@ def duties_of_all(incidents: Sequence[Incident], day: date) -> list[Duties]:
         answered = answers.get(incident.pk, {})
         scope = scope_of(incident, holders[incident.pk], is_answered=bool(answered))
         read = Asked(figures.get(incident.pk, []), answered, policies, scope)
-        sent, calls = issued.get(incident.pk, []), contacts.get(incident.pk, [])
+        sent = issued.get(incident.pk, [])
+        calls = contacts.get(incident.pk, [])
         rows = all_figures.get(incident.pk, [])
         totals = totals_over_time(rows) if len(rows) > len(read.quantities) else []
         found.append(_judged(incident, read, sent, calls, past, day, totals))

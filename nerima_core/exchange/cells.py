@@ -122,7 +122,9 @@ class Name(Text):
 
     def same(self, old: Any, new: Any) -> bool:
         """Whether it is the same name."""
-        return spelling_key(old) == spelling_key(new) or super().same(old, new)
+        return spelling_key(old) == spelling_key(new) or any(
+            Text.same(self, stored, new) for stored in (old, self.clean(old))
+        )
 
 
 def spelling_key(name: Any) -> str:

@@ -109,6 +109,11 @@ def test_a_file_comes_in_as_it_went_out(section, values, starts, abolished, note
         transaction.set_rollback(True)
 
 
+def test_a_name_of_two_lines_keeps_the_letters_that_cp932_lacks(section):
+    migrate_activities([life({"name": "𠮷田地区の\n相談業務"}, [date(2000, 1, 1)], False)], actor=SYSTEM, reason="移行")
+    assert_comes_in_as_the_same("registry", "cp932")
+
+
 @pytest.mark.both_engines
 def test_departments_and_users_come_in_as_they_went_out(section):
     person(Role.ADMIN, section, name="𠮷田 〜")

@@ -123,7 +123,7 @@ class Name(Text):
     def same(self, old: Any, new: Any) -> bool:
         """Whether it is the same name."""
         return spelling_key(old) == spelling_key(new) or any(
-            Text.same(self, stored, new) for stored in (old, self.clean(old))
+            Text.same(self, stored, new) for stored in (old, Name.clean(self, old))
         )
 
 

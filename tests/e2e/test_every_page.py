@@ -4,6 +4,8 @@ import gzip
 
 import pytest
 
+from nerima_core.history.write_context import SYSTEM
+from registry.records.models import LinkageVersion
 from tests.e2e import legibility, pages
 from tests.e2e.access import axe_findings, unspoken
 
@@ -149,24 +151,20 @@ def test_axe_finds_pale_text_though_the_same_words_have_passed_in_other_paint(wa
 
 
 @pytest.mark.sweep
-@pytest.mark.parametrize(
-    ("part", "route", "query", "comes", "stays"),
-    [
-        (pages.in_force, "view_proposal", "?number=1", "[role=status] > .chip >> nth=1", "dt:text-is('注記')"),
-    ],
-    ids=["proposal"],
-)
-def test_the_checks_that_come_after_the_page_move_nothing_below_them(ward, part, route, query, comes, stays):
+def test_the_checks_that_come_after_the_page_move_nothing_below_them(ward):
     """The sweep above measures before they come, unless the machine is busy."""
-    page = next(page for page in part() if page.name == route)
-    window, held = ward.window(page.username), []
-    window.route(lambda url: url.endswith(query), lambda one: held.append(one))
-    with window.expect_request(lambda request: request.url.endswith(query)):
-        window.goto(page.address)
-    before = window.locator(stays).bounding_box()
+    sheet = LinkageVersion.objects.filter(proposal__status="accepted").earliest("pk")
+    sheet.activity_name = "登録と異なる業務の名称"  # for a warning beside the unconfirmed answers
+    sheet.save_as(SYSTEM, action="correct_record", reason="見本")
+    window, held = ward.window("kansa"), []
+    window.route(lambda url: url.endswith("?number=1"), lambda route: held.append(route))
+    with window.expect_request(lambda request: request.url.endswith("?number=1")):
+        window.goto(sheet.proposal.get_absolute_url())
+    below = window.locator("dt:text-is('注記')")
+    before = below.bounding_box()
     held[0].continue_()
-    window.locator(comes).wait_for()
-    assert window.locator(stays).bounding_box() == before
+    window.locator("[role=status] > .chip >> nth=1").wait_for()
+    assert below.bounding_box() == before
 
 
 @pytest.mark.sweep

@@ -125,7 +125,9 @@ def fill_gaps(page, words):
 
 def issue(page):
     """The sheet goes out, and the way leads back to the case."""
-    page.get_by_role("link", name="確認して発出").click()
+    follow(page.get_by_role("link", name="確認して発出"))
+    for tick in page.locator("[name=reread]").all():  # the office entered the data items after the summary
+        tick.check()
     page.get_by_role("button", name="発出してPDFを作成").click()
     expect(page.get_by_text("を発出しました。")).to_be_visible()
     page.locator("[name=way]").first.check()

@@ -312,6 +312,7 @@ def carry_a_request(city, clerk, office):
 def carry_an_incident(city, clerk, office):
     incident.report(clerk, "101")
     incident.take_over(office)
+    case = office.url
     incident.answer(office, "101")
     law = "個人情報の保護に関する法律第68条第1項"
     for kind, under, words in (
@@ -320,6 +321,7 @@ def carry_an_incident(city, clerk, office):
         ("プレスリリース", "", "札幌市プレスリリース"),
         ("審議会への報告", "", "税政部市民税課"),
     ):
+        office.goto(case)  # a sent paper leads on to the next step's own page
         incident.draft(office, kind, under, is_first_for_outside=kind == "本人への通知")
         incident.fill_gaps(office, "なし")
         assert words in city.paper(office, "PDF出力"), kind

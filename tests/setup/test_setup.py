@@ -152,6 +152,13 @@ def test_the_pins_for_serving_are_those_of_the_tests_without_their_tools():
     assert not {"pytest", "playwright", "mypy", "ruff", "moto"} & dict(serving).keys()
 
 
+@pytest.mark.parametrize("name", ["requirements.txt", "requirements-suggest.txt"])
+def test_rapidocr_is_installed_only_where_its_runtime_is(name):
+    """On a newer Python its pyclipper has no wheel, and building that needs a C++ compiler."""
+    markers = dict(re.findall(r"^([\w-]+)==\S+(.*)", (settings.BASE_DIR / name).read_text(), re.M))
+    assert markers["rapidocr"] == markers["pyclipper"] == markers["onnxruntime"]
+
+
 def test_an_extra_is_needed_only_when_asked_for_and_from_then_on(ready):
     packages = ready / "bin/system-packages.txt"
     packages.write_text(f"polite: bash\n{packages.read_text()}")

@@ -239,7 +239,13 @@ PAIRS = [
         lambda w: steps.object_to_provision(w.record, reason=REASON, actor=w.other_clerk),
         undo_answer,
     ),
-    Pair("accept_proposal", submitted, lambda w: accept(w, Route.NOTIFICATION), undo_acceptance),
+    Pair(
+        "accept_proposal",
+        submitted,
+        lambda w: accept(w, Route.NOTIFICATION),
+        undo_acceptance,
+        stays_again={"LinkageVersion.partner_id: *": "the undo removes the new partner, so it is registered anew"},
+    ),
     Pair("withdraw_proposal", accepted, withdraw, undo_withdrawal),
     Pair(
         "reopen_proposal",

@@ -111,7 +111,10 @@ PAIRS = [
         seated,
         lambda w: replace_member(w.seat, surname="後任", starts_on=DAY, lock=w.seat.lock, actor=w.secretary),
         strike(strike_outs.APPOINTMENT),
-        stays={"Appointment.ends_on: *": "the predecessor's last day is corrected by an edit, as the page says"},
+        stays={
+            "Appointment.ends_on: *": "the predecessor's last day is corrected by an edit, as the page says",
+            "list member_list lost 委員=前任 *": "until that edit, the predecessor is not among today's members",
+        },
     ),
     Pair(
         "appoint_members",

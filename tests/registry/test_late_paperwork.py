@@ -17,7 +17,7 @@ from nerima_privacy.reports.holdings import holdings
 from oversight.audits.trail import indexing
 from registry.activities import services
 from registry.activities.models import PlanChange
-from registry.activities.transfers.services import transfer_activity
+from registry.activities.transfers.services import transfer_activity, undo_activity_transfer
 from registry.file_register.services.publishing import publish_file_entry
 from registry.filing.plan_changes import services as plans
 from registry.filing.plan_changes.plan_references import PlanGone
@@ -133,6 +133,22 @@ def test_a_request_lapses_with_a_transfer_and_both_departments_are_told(ward):
     ask(new_head, ward.version, "廃止の日", on=format_date(MARCH))
     send(*take_task(ward.office, "plan_changes_to_accept"))
     assert on(MARCH, ward.version) is None
+
+
+@pytest.mark.parametrize(
+    ("code", "status", "day"),
+    [("activity", "submitted", FEBRUARY), ("linkage", "awaiting_head", TODAY)],
+    ids=["coming", "completed"],
+)
+def test_a_request_that_lapsed_with_a_transfer_waits_again_after_its_undo(ward, code, status, day):
+    row = entry(ward, code)
+    end(ward, row, APRIL)
+    plans.submit_plan_change(plan_of(row, APRIL), on=MARCH, reason=WHY, actor=ward.clerk, chosen=[])
+    transfer = transfer_activity(ward.version, department=made.section("国保課"), on=day, reason=WHY, actor=ward.office)
+    assert PlanChange.objects.get().status == "withdrawn"
+    undo_activity_transfer(transfer, reason=WHY, actor=ward.office)
+    assert PlanChange.objects.values_list("status", "return_reason").get() == (status, "")
+    assert "失効を取り消しました" in notices(ward.clerk)
 
 
 def test_a_start_that_passes_the_end_of_its_contract_asks_for_the_new_end(ward):

@@ -39,7 +39,7 @@ from registry.activities.transfers.responsible_departments import (
     owners_after_transfers,
     with_successors,
 )
-from registry.filing.plan_changes.services import lapse_outdated
+from registry.filing.plan_changes.services import lapse_outdated, revive_lapsed
 from registry.filing.procedure.corrections import withdraw_moved_version
 from registry.filing.procedure.undo_effects import UndoBlocked, named
 from registry.filing.procedure.version_writes import validate_and_save
@@ -213,6 +213,7 @@ def undo_activity_transfer(transfer: ActivityTransfer, *, reason: str, actor: Ac
         validate_and_save(version, write, department=transfer.source, responsible=responsible)
     realign(activity, on, write)
     work_moved.send(None, write=write, activity=activity, entered_at=transfer.entered_at)
+    revive_lapsed(transfer.entered_at, write)
     _notify(transfer, "の{source}から{target}への移管（{day}）は、取り消されました。", actor)
     return transfer
 

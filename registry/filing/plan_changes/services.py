@@ -5,7 +5,7 @@ Each register's `Timeline` writes the new dates.
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -237,8 +237,7 @@ def undo_plan_change(change: AbstractPlanChange, *, reason: str, actor: Actor) -
     for member in () if change.on else change.members:
         version = version_for(member)
         timeline_of(version).end_again(version, change.day, write)
-    others = (plan_changes_for_entry(version_for(member)).filter(status__in=HANDED_ON) for member in change.members)
-    if why_outdated(change) or any(requests.exists() for requests in others):
+    if why_outdated(change) or _has_pending_request(change):
         return validate_and_save(change, write, status=Status.WITHDRAWN, return_reason=reason)
     return validate_and_save(change, write, status=Status.SUBMITTED)
 
@@ -256,17 +255,41 @@ def _lapse_if_outdated(change: AbstractPlanChange, actor: Actor) -> bool:
     reason = why_outdated(change)
     if not (reason and plan_changes().select_for_update().filter(pk=change.pk, status__in=HANDED_ON).first()):
         return False
+    _notify(change, f"は、失効しました。{reason}")
+    validate_and_save(change, WriteContext(actor, LAPSE, reason), status=Status.WITHDRAWN, return_reason=reason)
+    return True
+
+
+def revive_lapsed(since: datetime, write: WriteContext) -> None:
+    """Make the requests that lapsed at or after `since` pending again, if their entries are as they were when filed.
+
+    Call it after undoing the step that made them lapse.
+    """
+    lapsed = AbstractPlanChange.table.history.filter(action=LAPSE, history_date__gte=since).values("id")
+    for change in plan_changes().filter(status=Status.WITHDRAWN, pk__in=lapsed).select_for_update().order_by("-pk"):
+        last, before = change.history.order_by("-history_id")[:2]
+        if last.action == LAPSE and not why_outdated(change) and not _has_pending_request(change):
+            validate_and_save(change, write, status=before.status, return_reason="")
+            _notify(change, "の失効を取り消しました。申請は、手続中に戻ります。")
+
+
+def _has_pending_request(change: AbstractPlanChange) -> bool:
+    """Return whether any of the entries that `change` names has a request that awaits approval or acceptance."""
+    entries = map(version_for, change.members)
+    return any(plan_changes_for_entry(version).filter(status__in=HANDED_ON).exists() for version in entries)
+
+
+def _notify(change: AbstractPlanChange, words: str) -> None:
+    """Notify the departments of a pending request, and the office if it is submitted. `words` follow its name."""
     today = timezone.localdate()
     readers = set(holders([Role.OFFICE], today)) if change.status == Status.SUBMITTED else set()
-    validate_and_save(change, WriteContext(actor, LAPSE, reason), status=Status.WITHDRAWN, return_reason=reason)
     version = version_for(change.members[0])
     timeline = timeline_of(version)
     last = (timeline.line(version) or [version])[-1]
     for department in (change.department, timeline.department(last)):
         readers.update(holders([Role.CLERK, Role.HEAD], today, department))
     for user in readers:
-        tell(user, f"{timeline.title(last)}の予定の変更の申請は、失効しました。{reason}", timeline.url(last))
-    return True
+        tell(user, f"{timeline.title(last)}の予定の変更の申請{words}", timeline.url(last))
 
 
 def _lock_entries(versions: Iterable[Version]) -> None:

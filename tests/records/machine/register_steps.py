@@ -53,8 +53,14 @@ def new_file(ward):
     return ward.mirrored("file", FILE | {"name": ward.word("ファイル")})
 
 
+def moved_every_part(result):
+    """Return whether the step that gave `result` wrote every part of its filing."""
+    return len({one.history.latest().request_id for one in transitions.parts_of(result)}) == 1
+
+
 def hand_on_again(row, result):
-    return partial(transitions.submit, row, to=row.status)
+    """A submission also takes along the files that were drafted after the first one."""
+    return partial(transitions.submit, row, to=row.status) if moved_every_part(result) else None
 
 
 def why_abolished(row):
@@ -107,8 +113,7 @@ def shared_steps(table, create, register, revise, abolish, correct, its):
 
     def give_back(row, result):
         """A return also takes back the parts of its filing that were submitted before."""
-        earlier = {one.history.latest().request_id for one in transitions.parts_of(result)}
-        return partial(transitions.send_back, row, reason=REASON) if len(earlier) == 1 else None
+        return partial(transitions.send_back, row, reason=REASON) if moved_every_part(result) else None
 
     plain(transitions.submit, table, name=its.submit, reason=False, weight=6, undo=give_back, after=[create])
     plain(transitions.send_back, table, name=its.send_back, weight=0.5, undo=hand_on_again, after=submitted)

@@ -98,8 +98,9 @@ def _requester(subject: Subject, row: TrackedModel) -> list[User]:
 def _handlers(outcome: Outcome, row: TrackedModel) -> list[User]:
     if not outcome.handlers:
         return []
-    former = row.history.exclude(status=row.serializable_value("status")).order_by("-history_id")
-    return holders(outcome.handlers.get(former.values_list("status", flat=True).first(), ()), timezone.localdate())
+    status = row.serializable_value("status")
+    former = row.history.exclude(status=status).order_by("-history_id").values_list("status", flat=True).first()
+    return holders(outcome.handlers.get(former) or outcome.handlers.get(status, ()), timezone.localdate())
 
 
 def _text(outcome: Outcome, row: TrackedModel, more: str) -> str:

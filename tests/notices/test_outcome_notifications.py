@@ -21,8 +21,9 @@ from oversight.audits.services.planning import drop_audit, plan_audit
 from oversight.safeguards.services.plans import send_self_checks
 from registry.activities.services import register_activity, request_activity_abolition
 from registry.file_register.services.drafting import create_personal_file
-from registry.filing.procedure import transitions
+from registry.filing.procedure import transitions, withdrawals
 from registry.records.proposals.services.steps import withdraw_proposal
+from registry.records.proposals.services.undoing import undo_withdrawal
 from registry.records.sheets.kinds import OUT_OF_PURPOSE
 from tests.disclosures.factories import RECEIVED_ON, received
 from tests.file_register.factories import VALUES
@@ -162,3 +163,34 @@ def test_whoever_had_a_task_on_it_hears_of_a_withdrawal(section):
     version = transitions.submit(activity_draft(section, name="収納"), actor=officer)
     transitions.withdraw(version, reason="中止", actor=person(Role.CLERK, section))
     assert [text[:6] for text in heard(officer)[1:] if "取り下げ" in text] == ["業務「収納」"]
+
+
+def test_whoever_heard_of_a_proposals_withdrawal_hears_of_its_undo(db):
+    officer, secretary = person(Role.OFFICE), person(Role.SECRETARIAT)
+    submitted, accepted = proposals.submitted(OUT_OF_PURPOSE), proposals.accepted()
+    provider = person(Role.CLERK, proposals.the_record(submitted).providing_department)
+    Notice.objects.all().delete()
+    for proposal in (submitted, accepted):
+        head = person(Role.HEAD, proposal.department)
+        actor = head if proposal is submitted else person(Role.OFFICE)
+        undo_withdrawal(withdraw_proposal(proposal, reason="中止", actor=actor), reason="誤り", actor=actor)
+
+    def both(proposal):
+        return [
+            f"案件「{proposal.title}」{words}" for words in ("が取り下げられました。", "の取下げが取り消されました。")
+        ]
+
+    assert heard(provider) == both(submitted)
+    assert heard(secretary) == both(accepted)
+    assert heard(officer) == both(submitted) + both(accepted)
+
+
+def test_the_office_hears_once_that_a_withdrawn_filing_is_back(section):
+    clerk, head, officer = person(Role.CLERK, section), person(Role.HEAD, section), person(Role.OFFICE)
+    lead = activity_draft(section, name="収納")
+    create_personal_file(department=section, values=VALUES, activities=[lead.activity], actor=clerk)
+    lead = transitions.withdraw(transitions.submit(lead, actor=clerk), reason="中止", actor=clerk)
+    Notice.objects.all().delete()
+    with request_id(uuid4().hex):
+        withdrawals.undo_withdrawal(lead, reason="誤り", actor=clerk)
+    assert heard(officer) == heard(head) == ["業務「収納」の取下げが取り消されました。"]

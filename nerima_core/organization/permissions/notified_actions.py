@@ -45,7 +45,7 @@ class Outcome:
     `changes` (to the value `to`, if given). If `changes` is empty, any write triggers it.
 
     `task` is the code of the task that the row becomes for its department; the notice is marked read once that is done.
-    `handlers` maps the row's previous status to the roles that were handling it, which are also notified.
+    `handlers` maps a status to the roles that handle a row in it. Those of its previous or new status are notified too.
     """
 
     subject: Subject
@@ -130,7 +130,8 @@ _ENTERED = f"の公表が登録されました。{PENDING}"
 _LISTED = Outcome(_ENTRY, "が公表されました。", {"公表日": "published_on"}, changes="", before_upload=_ENTERED)
 _PUBLISHED = Outcome(_INCIDENT, "が公表されました。", changes="published_on", before_upload=_ENTERED)
 _DAY = {"予定日": "planned_on"}
-_REVIEWERS = {SUBMITTED: (Role.OFFICE,), **dict.fromkeys(WAITING, (Role.OFFICE, Role.SECRETARIAT))}
+WITHDRAWAL_UNDONE = "の取下げが取り消されました。"
+REVIEWERS = {SUBMITTED: (Role.OFFICE,), **dict.fromkeys(WAITING, (Role.OFFICE, Role.SECRETARIAT))}
 
 OUTCOMES: dict[str, Outcome] = {
     "approve_activity": Outcome(_ACTIVITY, "を課長が承認し、情報公開課に提出しました。"),
@@ -142,8 +143,10 @@ OUTCOMES: dict[str, Outcome] = {
         to="registered",
     ),
     "undo_activity_registration": Outcome(_ACTIVITY, _UNREGISTERED, to="submitted"),
-    "withdraw_activity": Outcome(_ACTIVITY, "が取り下げられました。", handlers=_REVIEWERS),
-    "withdraw_personal_file": Outcome(_FILE, "が取り下げられました。", handlers=_REVIEWERS),
+    "withdraw_activity": Outcome(_ACTIVITY, "が取り下げられました。", handlers=REVIEWERS),
+    "withdraw_personal_file": Outcome(_FILE, "が取り下げられました。", handlers=REVIEWERS),
+    "undo_activity_withdrawal": Outcome(_ACTIVITY, WITHDRAWAL_UNDONE, handlers=REVIEWERS),
+    "undo_file_withdrawal": Outcome(_FILE, WITHDRAWAL_UNDONE, handlers=REVIEWERS),
     "approve_personal_file": Outcome(_FILE, "を課長が承認し、情報公開課に提出しました。"),
     "return_personal_file": Outcome(_FILE, "が差し戻されました。", task="file_drafts"),
     "register_personal_file": Outcome(_FILE, "が登録されました。", {"効力発生日": "valid_from"}, to="registered"),
@@ -154,7 +157,7 @@ OUTCOMES: dict[str, Outcome] = {
         _PLAN,
         "は、差戻しまたは取下げにより終了しました。予定は変わりません。",
         typed_facts={"理由": "return_reason"},
-        handlers=_REVIEWERS,
+        handlers=REVIEWERS,
     ),
     "undo_plan_change": Outcome(_PLAN, "の受理が取り消され、元の予定に戻りました。"),
     "publish_file_entry": _LISTED,
@@ -169,7 +172,7 @@ OUTCOMES: dict[str, Outcome] = {
     "send_back_proposal": Outcome(_RETURNED, "を課長が差し戻しました。", task="drafts"),
     "return_proposal": Outcome(_RETURNED, "を情報公開課が差し戻しました。", task="drafts"),
     "accept_proposal": Outcome(_PROPOSAL, "が受理されました。", to="accepted"),
-    "withdraw_proposal": Outcome(_PROPOSAL, "が取り下げられました。", handlers=_REVIEWERS),
+    "withdraw_proposal": Outcome(_PROPOSAL, "が取り下げられました。", handlers=REVIEWERS),
     "schedule_proposal": Outcome(_PROPOSAL, "が、審議会の会議の議題になりました。"),
     "unschedule_proposal": Outcome(_PROPOSAL, "は、会議の議題から外れ、付議待ちに戻りました。"),
     "confirm_provision": Outcome(_USE, "の目的外利用を、提供課が確認しました。", changes="confirmation"),

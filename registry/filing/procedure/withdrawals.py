@@ -60,7 +60,6 @@ def _revive(register: Register, version: Any, write: WriteContext) -> None:
     if obstacle := other_side or _later_change_error(register, version):
         raise UndoBlocked(obstacle)
     validate_and_save(version, write, status=status)
-    register.notify(version, "の取下げが取り消されました。", write.actor)
 
 
 def _wrong_actor_error(register: Register, version: Any, status: str, withdrawer: int | None, actor: Actor) -> str:

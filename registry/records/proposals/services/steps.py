@@ -101,7 +101,7 @@ def handed_in_on(proposal: Proposal) -> date:
     return min(filter(None, [proposal.paper_approved_on, proposal.form_date]), default=date.min)
 
 
-def _tell_providers(proposal: Proposal, records: Iterable[RecordVersion], words: str, actor: Actor) -> None:
+def tell_providers(proposal: Proposal, records: Iterable[RecordVersion], words: str, actor: Actor) -> None:
     """Without a link: they do not see a draft."""
     asked = [one.providing_department for one in records if isinstance(one, OutOfPurposeUseVersion) and not one.is_end]
     notify(set(asked) - {proposal.department, None}, words, "", actor=actor)
@@ -154,7 +154,7 @@ def return_proposal(proposal: Proposal, *, reason: str, actor: Actor) -> Proposa
     proposal.return_reason = reason
     records = proposal.records()
     words = f"案件「{proposal.title}」が差し戻されました。提供課の確認は、再提出の後に改めて依頼します。"
-    _tell_providers(proposal, records, words, actor)
+    tell_providers(proposal, records, words, actor)
     return move(proposal, Status.DRAFT, actor=actor, action="return_proposal", reason=reason, records=records)
 
 
@@ -195,7 +195,7 @@ def withdraw_proposal(proposal: Proposal, *, reason: str, actor: Actor) -> Propo
         )
     if proposal.status in (Status.SUBMITTED, *WAITING):
         pending = [record for record in records if record.valid_from is None]
-        _tell_providers(proposal, pending, f"案件「{proposal.title}」が取り下げられました。", actor)
+        tell_providers(proposal, pending, f"案件「{proposal.title}」が取り下げられました。", actor)
     if proposal.inquiries.filter(waits_for=Party.IT).exists():
         tell_roles(proposal, [Role.IT], "が取り下げられました。照会への回答は不要です。", actor=actor)
     for record in records:

@@ -10,10 +10,12 @@ from django.db import transaction
 from nerima_core.common.municipality import localize
 from nerima_core.history.errors import DomainError
 from nerima_core.history.write_context import Actor, WriteContext
+from nerima_core.notices.mail_text import mailable
 from nerima_core.notices.models import Notice
 from nerima_core.organization import rules
 from nerima_core.organization.locks import lock_and_authorize
 from nerima_core.organization.models import User
+from nerima_core.organization.permissions.notified_actions import REVIEWERS, WITHDRAWAL_UNDONE
 from registry.filing.sheets.comment_base import CommentState
 from registry.records.models import Partner, Precedent, Proposal, RecordVersion
 from registry.records.partners.links import drop_unused_partners, with_partners
@@ -23,7 +25,8 @@ from registry.records.proposals.services.errors import SamePairInForce
 from registry.records.proposals.services.locks import lock_proposal
 from registry.records.proposals.services.routes import suggested_route
 from registry.records.proposals.services.settling import bracket_of
-from registry.records.proposals.services.telling import notify_rejected_providers, tell_department
+from registry.records.proposals.services.steps import tell_providers
+from registry.records.proposals.services.telling import notify_rejected_providers, tell_department, tell_roles
 from registry.records.register.services.amending import require_latest
 from registry.records.register.services.validity import leave_line, put_into_force, take_back_force
 from registry.records.sheets.kinds import kind_of
@@ -109,7 +112,11 @@ def undo_withdrawal(proposal: Proposal, *, reason: str, actor: Actor) -> Proposa
             record.store_as(actor, action=action, reason=reason)
     proposal.store_as(actor, action=action, reason=reason, status=status)
     _resume_review(proposal, "withdraw_proposal", actor, action, reason)
-    tell_department(proposal, f"の取下げが取り消されました。理由：{reason}", actor=actor)
+    tell_department(proposal, f"{WITHDRAWAL_UNDONE}理由：{reason}", actor=actor)
+    if status in REVIEWERS:
+        tell_roles(proposal, list(REVIEWERS[status]), mailable(WITHDRAWAL_UNDONE), actor=actor)
+        pending = [record for record in proposal.records() if record.valid_from is None]
+        tell_providers(proposal, pending, f"案件「{proposal.title}」{WITHDRAWAL_UNDONE}", actor)
     undo_signals.withdrawal_undone.send(Proposal, proposal=proposal, actor=actor, action=action, reason=reason)
     return lock_proposal(proposal)
 

@@ -124,6 +124,10 @@ def lost(answer, form, sent):
         for name, (kind, elements) in fields_of(form).items()
         if kind in {"text", "date", "number"} and elements[0].get("type") != "password"
     }
+    # Ticking 「記録票の内容に戻す」 asks for the text of that section to be replaced.
+    typed -= {
+        name.replace("restore_", "text_") for name, value in dict(sent).items() if name.startswith("restore_") and value
+    }
     for name, value in sent:
         # A parser of pages drops or changes characters without a shape; those that have one suffice.
         if name in typed and value.isprintable() and (name, value) not in shown:

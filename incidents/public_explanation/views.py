@@ -109,9 +109,8 @@ def confirm_accounts(request: SignedInRequest) -> HttpResponse:
     """
     today = timezone.localdate()
     label, back, incidents = _chosen(request)
-    waiting = with_unready_explanation(
-        list(rules.permitted(incidents.select_related("kind", "department"), request.user, "confirm_account"))
-    )
+    incidents = incidents.select_related("kind", "department__parent__parent")
+    waiting = with_unready_explanation(list(rules.permitted(incidents, request.user, "confirm_account")))
     sent = request.POST if request.method == "POST" else None
     shown = [row for row in waiting if sent is None or f"{row.pk}-seen" in sent][:_MOST_AT_ONCE]
     forms = {row: ExplanationForm(sent, prefix=str(row.pk), incident=row, day=today) for row in shown}

@@ -17,7 +17,6 @@ _OFFERS = "shows agenda, papers, letters and notice, and asks every register wha
 # By route: the most queries that it takes on the demo, and why.
 MORE_QUERIES = {
     "commission_answers": (42, _COUNTS),
-    "audit_precheck": (47, "reads every register of the department"),
     "view_department": (57, "asks every register what the department holds"),
     "undo_activity_abolition": (60, _HANGS),
     "undo_activity_registration": (50, _HANGS),
@@ -34,17 +33,17 @@ MORE_QUERIES = {
 _FORESEES = "asks every relation what the filing would break"
 _PRECHECKS = "reads every register of the department"
 MORE_KILOBYTES = {
-    "abolish_activity": (105, _HANGS),
-    "request_activity_abolition": (80, _HANGS),
+    "abolish_activity": (95, _HANGS),
+    "request_activity_abolition": (70, _HANGS),
     "undo_activity_abolition": (80, _HANGS),
     "undo_activity_registration": (70, _HANGS),
     "submit_activity": (75, _FORESEES),
     "approve_activity": (75, _FORESEES),
     "register_activity": (75, _FORESEES),
     "review_activity": (75, _FORESEES),  # shows the page of one of the two above
-    "audit_precheck": (120, _PRECHECKS),
+    "audit_precheck": (105, _PRECHECKS),
     "answer_audit": (85, _PRECHECKS),
-    "answer_self_check": (105, _PRECHECKS),
+    "answer_self_check": (85, _PRECHECKS),
     "view_selfcheck": (85, _PRECHECKS),
     "view_meeting": (80, _COMPARES),
     "meeting_results": (80, _COMPARES),

@@ -83,7 +83,11 @@ def visible_dependent_rows(user: User, activity: int, day: date) -> list[Depende
     lines = {}
     for rule in _rules():
         view = f"view_{rule.model._meta.model_name}"
-        for row in rule.read(permissions.permitted(rule.hanging_on([activity], day), user, view).order_by("pk")):
+        rows = permissions.permitted(rule.hanging_on([activity], day), user, view)
+        # Most registers have no such row, and the query that reads whole rows takes long to build.
+        if not rows.exists():
+            continue
+        for row in rule.read(rows.order_by("pk")):
             names = "、".join(one.full_name for one in rule.departments_of(row))
             lines[rule.url_of(row)] = DependentRow(rule.title_of(row), rule.url_of(row), names)
     return list(lines.values())

@@ -1,6 +1,6 @@
 """Runs the consistency rules for departments, for a user, or for one row's page."""
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import lru_cache, partial
@@ -61,12 +61,38 @@ def of_departments(departments: Collection[int] | None, day: date, reader: Actor
 
     Mere warnings, about rows that have not taken effect, are left out.
     """
-    asked = [(rule, _owned(rule, departments, day)) for rule in _rules_worth_running(departments, day, {})]
-    return [one for one in find(asked, day, reader) if one.since is not None]
+    trail: dict[int, Any] = {}
+    found = []
+    for rule, keys in _suspect_keys(None if departments is None else frozenset(departments), day, trail):
+        found += _effective_misfits(rule, rule.model.objects.filter(pk__in=keys), day, reader, trail)
+    return _with_dismissals(found)
 
 
-def _owned(rule: Rule, departments: Collection[int] | None, day: date) -> QuerySet:
-    return _rows(rule, day) if departments is None else _rows(rule, day).filter(rule.model.owned_by(departments))
+def _effective_misfits(
+    rule: Rule, rows: QuerySet, day: date, reader: Actor, trail: dict[int, Any]
+) -> list[Inconsistency]:
+    """Return the inconsistencies of those sifted `rows` that have taken effect."""
+    sifted = _sift(rule, day, trail)  # called again here, so that a cached result is invalidated with that one
+    suspects = _read_whole(rule, rows, day, reader)
+    misfits = rule.sifted_misfits(suspects, day, sifted) if suspects else []
+    return [misfit for misfit in misfits if misfit.since is not None]
+
+
+def _suspect_keys(
+    departments: frozenset[int] | None, day: date, trail: dict[int, Any]
+) -> Iterator[tuple[Rule, frozenset[int]]]:
+    """Yield each rule that may find something in the departments, with the primary keys of the rows to examine."""
+    for rule in _rules_worth_running(departments, day, trail):
+        keys = frozenset(_sift(rule, day, trail))
+        if keys and departments is not None:
+            keys &= _OWNED.get((rule.model, departments, day), partial(_owned_keys, rule.model, departments), trail)
+        if keys:
+            yield rule, keys
+
+
+def _sift(rule: Rule, day: date, trail: dict[int, Any]) -> Mapping[int, Sequence[Any]]:
+    # Few rows are suspect, so the whole municipality is sifted once for all departments.
+    return _SIFTED.get((rule, day), lambda: rule.sift(_rows(rule, day), day), trail)
 
 
 def _rules_worth_running(departments: Collection[int] | None, day: date, trail: dict[int, Any]) -> list[Rule]:
@@ -120,25 +146,14 @@ def of_user(user: User, day: date, trail: dict[int, Any] | None = None) -> list[
         departments = frozenset(own_departments(user))
     trail = {} if trail is None else trail
 
-    def sift(rule: Rule) -> Mapping[int, Sequence[Any]]:
-        # Few rows are suspect, so the whole municipality is sifted once for all departments.
-        return _SIFTED.get((rule, day), lambda: rule.sift(_rows(rule, day), day), trail)
-
     def read(rule: Rule, keys: frozenset[int]) -> list[Inconsistency]:
-        sifted = sift(rule)  # called again here, so that this cached result is invalidated with that one
         rows = rule.model.objects.filter(pk__in=keys).annotate(entered_at=first_written(rule.model))
-        suspects = _read_whole(rule, rows, day, user)
-        misfits = rule.sifted_misfits(suspects, day, sifted) if suspects else []
-        return [misfit for misfit in misfits if misfit.since is not None and misfit.is_visible]
+        return [misfit for misfit in _effective_misfits(rule, rows, day, user, trail) if misfit.is_visible]
 
     whose = day, permissions.reach(user), municipality.last_read()
     found = []
-    for rule in _rules_worth_running(departments, day, trail):
-        keys = frozenset(sift(rule))
-        if keys and departments is not None:
-            keys &= _OWNED.get((rule.model, departments, day), partial(_owned_keys, rule.model, departments), trail)
-        if keys:
-            found += _FOUND.get((rule, keys, whose), partial(read, rule, keys), trail)
+    for rule, keys in _suspect_keys(departments, day, trail):
+        found += _FOUND.get((rule, keys, whose), partial(read, rule, keys), trail)
     return sorted(_with_dismissals(found), key=lambda one: one.since or day, reverse=True)
 
 

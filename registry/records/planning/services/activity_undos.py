@@ -77,7 +77,8 @@ def _before_link(sheet: Any, activity: int) -> Any:
     Return None if it was linked when created or by any action but `link_activity` or `correct_record`, or if its
     `valid_from` has changed since.
     """
-    for before, after in reversed(list(pairwise(sheet.history.order_by("history_id")))):
+    trail = sheet.history.only("action", "activity", "activity_number", "valid_from").order_by("history_id")
+    for before, after in reversed(list(pairwise(trail))):
         if before.activity_id is None and after.activity_id == activity == sheet.activity_id:
             was_linked = after.action in ("link_activity", "correct_record") and after.valid_from == sheet.valid_from
             return before if was_linked else None

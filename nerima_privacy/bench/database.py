@@ -3,6 +3,7 @@
 import shutil
 import tempfile
 import uuid
+import warnings
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -48,11 +49,16 @@ def own_files() -> Iterator[None]:
     with tempfile.TemporaryDirectory(prefix="bench-") as folder:
         files = {"BACKEND": "nerima_core.files.storage.DigestStorage", "OPTIONS": {"location": f"{folder}/files"}}
         prints = {**settings.CACHES["prints"], "LOCATION": f"{folder}/prints"}
-        with override_settings(
-            STORAGES={**settings.STORAGES, "files": files},
-            CACHES={**settings.CACHES, "prints": prints},
-            JOBS_DIR=f"{folder}/jobs",
+        with (
+            override_settings(
+                STORAGES={**settings.STORAGES, "files": files},
+                CACHES={**settings.CACHES, "prints": prints},
+                JOBS_DIR=f"{folder}/jobs",
+            ),
+            warnings.catch_warnings(),
         ):
+            # Static files are only collected for serving, and the bench requests none.
+            warnings.filterwarnings("ignore", "No directory at")
             yield
 
 

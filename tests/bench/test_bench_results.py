@@ -6,6 +6,7 @@ from xml.etree import ElementTree
 import pytest
 from django.core.cache import caches
 from django.core.files.base import ContentFile
+from whitenoise.middleware import WhiteNoiseMiddleware
 
 from nerima_core.files.storage import store
 from nerima_privacy.bench.database import own_files
@@ -77,6 +78,13 @@ def test_nothing_is_compared_with_another_size_or_with_other_keys(tmp_path: Path
     assert Result.last(database, 10_000, tmp_path) is None
     kept.write_text(kept.read_text(encoding="utf-8").replace("value_p95", "value_p90"), encoding="utf-8")
     assert Result.last(database, 500, tmp_path) is None
+
+
+def test_a_run_does_not_warn_that_no_static_files_were_collected(settings, tmp_path, recwarn) -> None:
+    settings.STATIC_ROOT, settings.WHITENOISE_AUTOREFRESH = tmp_path / "static", False
+    with own_files():
+        WhiteNoiseMiddleware()
+    assert not recwarn.list
 
 
 def test_a_run_stores_and_prints_beside_the_ward_s_own_files() -> None:
